@@ -433,12 +433,11 @@ class ArchitectureTest {
         .filter(type -> !Set.of("", GENERATED).contains(moduleOf(type)))
         .forEach(type -> reachable.put(type, reachableInModule(type)));
     List<String> wrong = new ArrayList<>();
-    reachable.forEach(
-        (from, targets) ->
-            targets.stream()
-                .filter(to -> !to.getPackageName().equals(from.getPackageName()))
-                .filter(to -> reachable.getOrDefault(to, Set.of()).contains(from))
-                .forEach(to -> wrong.add(from.getName() + " <-> " + to.getName())));
+    reachable.forEach((from, targets) ->
+        targets.stream()
+            .filter(to -> !to.getPackageName().equals(from.getPackageName()))
+            .filter(to -> reachable.getOrDefault(to, Set.of()).contains(from))
+            .forEach(to -> wrong.add(from.getName() + " <-> " + to.getName())));
     assertThat(reachable).isNotEmpty();
     assertThat(wrong).isEmpty();
   }

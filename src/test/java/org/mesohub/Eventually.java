@@ -28,17 +28,16 @@ public final class Eventually {
     var result = new AtomicReference<T>();
     try {
       polling(what, timeout, ATTEMPT_INTERVAL)
-          .untilAsserted(
-              () -> {
-                try {
-                  result.set(attempt.get());
-                } catch (RuntimeException e) {
-                  if (temporary.isInstance(e)) {
-                    throw new AssertionError(e.getMessage(), e);
-                  }
-                  throw e;
-                }
-              });
+          .untilAsserted(() -> {
+            try {
+              result.set(attempt.get());
+            } catch (RuntimeException e) {
+              if (temporary.isInstance(e)) {
+                throw new AssertionError(e.getMessage(), e);
+              }
+              throw e;
+            }
+          });
     } catch (ConditionTimeoutException e) {
       throw new AssertionError(e.getMessage(), e);
     }

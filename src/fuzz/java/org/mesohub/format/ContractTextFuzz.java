@@ -26,11 +26,10 @@ class ContractTextFuzz {
   void nothing_is_thrown_and_messages_stand_alone(byte[] input) {
     var once = ReaderChecks.messages(text -> text.message(input, 0, input.length));
     var twice =
-        ReaderChecks.messages(
-            text -> {
-              text.message(input, 0, input.length);
-              text.message(input, 0, input.length);
-            });
+        ReaderChecks.messages(text -> {
+          text.message(input, 0, input.length);
+          text.message(input, 0, input.length);
+        });
     if (twice.size() != 2 * once.size() - 1) {
       throw new AssertionError("the same message twice:\n" + twice + "\nonce:\n" + once);
     }

@@ -89,11 +89,10 @@ public final class ReaderChecks {
       }
       told.add(reject.line() + " " + reject.reason() + " " + reject.string());
     }
-    sink.stations.forEach(
-        station -> {
-          valid(station.key());
-          told.add(station.toString());
-        });
+    sink.stations.forEach(station -> {
+      valid(station.key());
+      told.add(station.toString());
+    });
     told.add(end);
     return told;
   }

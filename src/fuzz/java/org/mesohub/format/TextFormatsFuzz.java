@@ -27,11 +27,10 @@ class TextFormatsFuzz {
             SynopticReaderTest.SERIES,
             SynopticReaderTest.STATIONS,
             MetarReaderTest.BULLETINS)
-        .flatMap(
-            text ->
-                Stream.of(
-                    text.getBytes(StandardCharsets.UTF_8),
-                    ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE)));
+        .flatMap(text ->
+            Stream.of(
+                text.getBytes(StandardCharsets.UTF_8),
+                ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE)));
   }
 
   @MethodSource("seeds")

@@ -23,23 +23,21 @@ import org.mesohub.proto.v1.PutRequest;
 class ColumnBatchFuzz {
   static Stream<byte[]> seeds() {
     return IntStream.range(0, 12)
-        .mapToObj(
-            seed -> {
-              var random = new Random(seed);
-              List<Column> columns = RandomBatches.columns(random);
-              byte[] header =
-                  PutHeader.newBuilder()
-                      .addAllColumns(BatchCodec.columnsOf(columns))
-                      .build()
-                      .toByteArray();
-              byte[] rows =
-                  BatchCodec.putRequest(RandomBatches.batch(random, random.nextInt(8), columns));
-              return ByteString.copyFrom(
-                      new byte[] {(byte) (header.length >> 8), (byte) header.length})
-                  .concat(ByteString.copyFrom(header))
-                  .concat(ByteString.copyFrom(rows))
+        .mapToObj(seed -> {
+          var random = new Random(seed);
+          List<Column> columns = RandomBatches.columns(random);
+          byte[] header =
+              PutHeader.newBuilder()
+                  .addAllColumns(BatchCodec.columnsOf(columns))
+                  .build()
                   .toByteArray();
-            });
+          byte[] rows =
+              BatchCodec.putRequest(RandomBatches.batch(random, random.nextInt(8), columns));
+          return ByteString.copyFrom(new byte[] {(byte) (header.length >> 8), (byte) header.length})
+              .concat(ByteString.copyFrom(header))
+              .concat(ByteString.copyFrom(rows))
+              .toByteArray();
+        });
   }
 
   @MethodSource("seeds")

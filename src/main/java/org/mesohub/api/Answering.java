@@ -32,8 +32,7 @@ public record Answering(
   public Answers addTo(Answers known) {
     return known
         .withMode(mode)
-        .withLines(
-            (network, headings) ->
-                (known.lines(network, headings) + "\n" + lines(headings)).strip());
+        .withLines((network, headings) ->
+            (known.lines(network, headings) + "\n" + lines(headings)).strip());
   }
 }

@@ -94,12 +94,9 @@ public record Damage(boolean checked, List<Loss> losses, long unreachable) {
   public SortedMap<Day, OfDay> days() {
     var days = new TreeMap<Day, OfDay>();
     for (Loss loss : losses) {
-      loss.days.forEach(
-          (day, networks) ->
-              days.merge(
-                  day,
-                  new OfDay(networks, loss.corrupt ? 0 : 1, loss.corrupt ? 1 : 0),
-                  OfDay::plus));
+      loss.days.forEach((day, networks) ->
+          days.merge(
+              day, new OfDay(networks, loss.corrupt ? 0 : 1, loss.corrupt ? 1 : 0), OfDay::plus));
     }
     return days;
   }

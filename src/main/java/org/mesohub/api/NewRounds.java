@@ -79,8 +79,7 @@ public final class NewRounds {
             .map(Map.Entry::getKey)
             .toList();
     roundStartNanos = System.nanoTime();
-    var range =
-        new TimeRange(changed.get(0).startMicros(), changed.getLast().endMicros());
+    var range = new TimeRange(changed.get(0).startMicros(), changed.getLast().endMicros());
     Selection subscribed = query.selection();
     Selection changedOnly = subscribed.withRange(subscribed.range().intersect(range));
     long after = delivered;

@@ -20,43 +20,39 @@ public final class PeerRules {
    */
   public static Future<List<Edit>> adjustments(NodeApi node, Selection rows) {
     return node.query(Query.of(rows).asVersions(VersionRead.UNFILTERED))
-        .map(
-            result -> {
-              result.close();
-              List<Edit> found =
-                  ledger(result).inForce().stream()
-                      // An own edit under another id may apply only through a peer's rename.
-                      .filter(
-                          edit -> !edit.stamp().cluster().isEmpty() || !rows.covers(edit.station()))
-                      .filter(
-                          edit ->
-                              edit.change() instanceof Change.Adjust
-                                  || (edit.change() instanceof Change.Rename rename
-                                      && rename.join() != null))
-                      .toList();
-              for (PeerOutcome peer : result.peers()) {
-                if (found.isEmpty() && peer.isIncomplete()) {
-                  throw ApiException.unavailable("cluster " + peer.cluster() + " did not respond");
-                }
-              }
-              return found;
-            });
+        .map(result -> {
+          result.close();
+          List<Edit> found =
+              ledger(result).inForce().stream()
+                  // An own edit under another id may apply only through a peer's rename.
+                  .filter(edit -> !edit.stamp().cluster().isEmpty() || !rows.covers(edit.station()))
+                  .filter(edit ->
+                      edit.change() instanceof Change.Adjust
+                          || (edit.change() instanceof Change.Rename rename
+                              && rename.join() != null))
+                  .toList();
+          for (PeerOutcome peer : result.peers()) {
+            if (found.isEmpty() && peer.isIncomplete()) {
+              throw ApiException.unavailable("cluster " + peer.cluster() + " did not respond");
+            }
+          }
+          return found;
+        });
   }
 
   /** The rules in force for some rows, by their current stations, at the clusters that respond. */
   public static Future<List<Edit>> inForce(NodeApi node, Selection rows) {
     Query marked = Query.builder(rows).quality(Quality.MARK).build();
     return node.query(marked.asVersions(VersionRead.UNFILTERED))
-        .map(
-            result -> {
-              result.close();
-              Ledger ledger = ledger(result);
-              return ledger.inForce().stream()
-                  .filter(edit -> edit.change() instanceof Change.Rule)
-                  .filter(edit -> !edit.stamp().cluster().isEmpty())
-                  .flatMap(edit -> ledger.renames().byStation(edit).stream())
-                  .toList();
-            });
+        .map(result -> {
+          result.close();
+          Ledger ledger = ledger(result);
+          return ledger.inForce().stream()
+              .filter(edit -> edit.change() instanceof Change.Rule)
+              .filter(edit -> !edit.stamp().cluster().isEmpty())
+              .flatMap(edit -> ledger.renames().byStation(edit).stream())
+              .toList();
+        });
   }
 
   private static Ledger ledger(AnswerStream result) {

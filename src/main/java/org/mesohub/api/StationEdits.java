@@ -85,22 +85,20 @@ public interface StationEdits {
       kinds.addAll(Set.of("describe", "remove"));
     }
     return list(new Filter(rows, kinds, false, asOfCommit, networks))
-        .map(
-            all ->
-                all.isEmpty()
-                    ? ""
-                    : UUID.nameUUIDFromBytes(
-                            all.stream()
-                                .map(
-                                    one ->
-                                        one.edit().change() instanceof Change.Entry
-                                            ? one.edit().stamp().batch()
-                                            : one.edit().revision() + one.edit().period())
-                                .distinct()
-                                .toList()
-                                .toString()
-                                .getBytes(StandardCharsets.UTF_8))
-                        .toString());
+        .map(all ->
+            all.isEmpty()
+                ? ""
+                : UUID.nameUUIDFromBytes(
+                        all.stream()
+                            .map(one ->
+                                one.edit().change() instanceof Change.Entry
+                                    ? one.edit().stamp().batch()
+                                    : one.edit().revision() + one.edit().period())
+                            .distinct()
+                            .toList()
+                            .toString()
+                            .getBytes(StandardCharsets.UTF_8))
+                    .toString());
   }
 
   /** The variables that the sensor records of some networks give a heading or field. */

@@ -61,11 +61,9 @@ public record StationSearch(
     return isIn(states, station.state())
         && isIn(countries, station.country())
         && variables.stream()
-            .allMatch(
-                name ->
-                    station.variables().contains(name)
-                        || VariableNames.common(name).stream()
-                            .anyMatch(station.variables()::contains))
+            .allMatch(name ->
+                station.variables().contains(name)
+                    || VariableNames.common(name).stream().anyMatch(station.variables()::contains))
         && (!unplaced || (station.rows() > 0 && !station.hasPosition()))
         && (name.isEmpty()
             || new SearchWords(name)

@@ -148,18 +148,17 @@ public final class Cli {
   static CommandLine commandLine(String command, Console console) {
     CommandLine root = new CommandLine(new Root());
     String version = Cli.class.getPackage().getImplementationVersion();
-    COMMANDS.forEach(
-        (name, make) -> {
-          if (name.equals(command) || !COMMANDS.containsKey(command)) {
-            Object made = make.apply(console.escaping());
-            CommandSpec spec = CommandSpec.forAnnotatedObject(made);
-            if (made instanceof RefusesOptions restricted) {
-              restricted.refuseIn(spec);
-            }
+    COMMANDS.forEach((name, make) -> {
+      if (name.equals(command) || !COMMANDS.containsKey(command)) {
+        Object made = make.apply(console.escaping());
+        CommandSpec spec = CommandSpec.forAnnotatedObject(made);
+        if (made instanceof RefusesOptions restricted) {
+          restricted.refuseIn(spec);
+        }
 
-            root.addSubcommand(name, new CommandLine(spec.mixinStandardHelpOptions(true)));
-          }
-        });
+        root.addSubcommand(name, new CommandLine(spec.mixinStandardHelpOptions(true)));
+      }
+    });
     setVersion(root, "mesohub " + (version == null ? "(built from source)" : version));
     root.setOut(new PrintWriter(console.out(), true, java.nio.charset.StandardCharsets.UTF_8));
     root.setErr(new PrintWriter(console.err(), true));

@@ -71,20 +71,16 @@ final class Help {
     var renderer = help.createDefaultParameterRenderer();
     return help.commandSpec().positionalParameters().stream()
         .filter(one -> !one.hidden())
-        .map(
-            one ->
-                entry(
-                    renderer.render(one, help.parameterLabelRenderer(), help.colorScheme()), width))
+        .map(one ->
+            entry(renderer.render(one, help.parameterLabelRenderer(), help.colorScheme()), width))
         .collect(Collectors.joining());
   }
 
   private static String options(CommandLine.Help help, List<OptionSpec> options, int width) {
     var renderer = help.createDefaultOptionRenderer();
     return options.stream()
-        .map(
-            one ->
-                entry(
-                    renderer.render(one, help.parameterLabelRenderer(), help.colorScheme()), width))
+        .map(one ->
+            entry(renderer.render(one, help.parameterLabelRenderer(), help.colorScheme()), width))
         .collect(Collectors.joining());
   }
 

@@ -36,11 +36,10 @@ public final class ManualPage {
     appendText(root.getUsageMessage(CommandLine.Help.Ansi.OFF) + "\n" + commandList(), page);
     page.append(".SH COMMANDS\n");
     commandHelp()
-        .forEach(
-            (name, help) -> {
-              page.append(".SS ").append(name).append('\n');
-              appendText(help, page);
-            });
+        .forEach((name, help) -> {
+          page.append(".SS ").append(name).append('\n');
+          appendText(help, page);
+        });
     page.append(".SH SEE ALSO\nThe manual is in /usr/share/doc/mesohub; begin with README.md.\n");
     return page.toString();
   }

@@ -23,10 +23,9 @@ public record ExchangedRows(Registers registers, String peer) {
   /** For every current or former peer with which rows were exchanged, by name. */
   public static List<ExchangedRows> all(Registers registers) {
     return Stream.of(PUSH, SharedRows.PULLED_BY, Sharing.GIVEN, NotedDays.OVERFLOW)
-        .flatMap(
-            prefix ->
-                registers.startingWith(prefix).keySet().stream()
-                    .map(name -> name.substring(prefix.length())))
+        .flatMap(prefix ->
+            registers.startingWith(prefix).keySet().stream()
+                .map(name -> name.substring(prefix.length())))
         .distinct()
         .sorted()
         .map(peer -> new ExchangedRows(registers, peer))

@@ -102,9 +102,8 @@ record FederatedNode(
     CatalogueState before = federation.resultWarnings().state();
     return local
         .snapshot(done)
-        .map(
-            fixed ->
-                new FederatedNode(fixed, federation, reach, redirects, reader, observer, before));
+        .map(fixed ->
+            new FederatedNode(fixed, federation, reach, redirects, reader, observer, before));
   }
 
   @Override
@@ -127,12 +126,11 @@ record FederatedNode(
   /** Adds to a local result the peers that the client may query directly. */
   private Future<AnswerStream> redirected(
       Future<AnswerStream> localResult, Query query, Scope scope) {
-    return localResult.compose(
-        result ->
-            confirmedLister(query.selection())
-                .compose(lister -> lister.referrals(local, query.selection(), scope))
-                .<AnswerStream>map(referrals -> new RedirectedResult(result, referrals))
-                .onFailure(e -> result.close()));
+    return localResult.compose(result ->
+        confirmedLister(query.selection())
+            .compose(lister -> lister.referrals(local, query.selection(), scope))
+            .<AnswerStream>map(referrals -> new RedirectedResult(result, referrals))
+            .onFailure(e -> result.close()));
   }
 
   @Override
@@ -242,11 +240,10 @@ record FederatedNode(
   @Override
   public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
     return resolvedRows(selection, asOfCommit != 0)
-        .compose(
-            meant -> {
-              ReadWarnings warnings = warnings(meant);
-              return countResolved(meant, asOfCommit, quality).map(warnings::count);
-            });
+        .compose(meant -> {
+          ReadWarnings warnings = warnings(meant);
+          return countResolved(meant, asOfCommit, quality).map(warnings::count);
+        });
   }
 
   private Future<Counted> countResolved(Selection selection, long asOfCommit, Quality quality) {
@@ -259,29 +256,26 @@ record FederatedNode(
     if (redirects) {
       return confirmedLister(selection)
           .compose(lister -> lister.referrals(local, selection, reach.scope()))
-          .compose(
-              referrals ->
-                  local
-                      .count(selection, 0, quality)
-                      .map(
-                          localResult ->
-                              new Counted(localResult.rows(), localResult.commit(), referrals)));
+          .compose(referrals ->
+              local
+                  .count(selection, 0, quality)
+                  .map(localResult ->
+                      new Counted(localResult.rows(), localResult.commit(), referrals)));
     }
     var query = Query.builder(selection).variables(Query.KEYS_ONLY).quality(quality).build();
     return federation
         .reads()
         .execute(local, query, Order.KEYS, reach, observer)
-        .compose(
-            result -> {
-              if (result.peers().isEmpty()) {
-                result.close();
-                return local.count(selection, 0, quality);
-              }
-              reach.whenGone().accept(result::close);
-              var rows = new AtomicLong();
-              return ResultDrain.into(result, batch -> rows.addAndGet(batch.rows().rows()))
-                  .map(read -> new Counted(rows.get(), read.header().commit(), read.peers()));
-            });
+        .compose(result -> {
+          if (result.peers().isEmpty()) {
+            result.close();
+            return local.count(selection, 0, quality);
+          }
+          reach.whenGone().accept(result::close);
+          var rows = new AtomicLong();
+          return ResultDrain.into(result, batch -> rows.addAndGet(batch.rows().rows()))
+              .map(read -> new Counted(rows.get(), read.header().commit(), read.peers()));
+        });
   }
 
   private static ApiException historyIsLocal() {
@@ -311,17 +305,16 @@ record FederatedNode(
         .reads()
         .lister()
         .referrals(local, rows, Scope.AUTO)
-        .map(
-            referrals -> {
-              var names = new HashSet<>(referrals.stream().map(PeerOutcome::cluster).toList());
-              federation.contractPeers().forEach(names::remove);
-              for (var peer : federation.trackers()) {
-                if (names.contains(peer.cluster()) && !peer.isStreaming()) {
-                  throw ApiException.unavailable("cluster " + peer.cluster() + " is not connected");
-                }
-              }
-              return !names.isEmpty();
-            });
+        .map(referrals -> {
+          var names = new HashSet<>(referrals.stream().map(PeerOutcome::cluster).toList());
+          federation.contractPeers().forEach(names::remove);
+          for (var peer : federation.trackers()) {
+            if (names.contains(peer.cluster()) && !peer.isStreaming()) {
+              throw ApiException.unavailable("cluster " + peer.cluster() + " is not connected");
+            }
+          }
+          return !names.isEmpty();
+        });
   }
 
   @Override
@@ -331,11 +324,9 @@ record FederatedNode(
     return local
         .delete(selection, token, dryRun, principal)
         .compose(this::afterRefresh)
-        .compose(
-            done ->
-                holders.map(
-                    copies ->
-                        new DeleteOutcome(done.deleted(), done.commit(), copies, done.ids())));
+        .compose(done ->
+            holders.map(
+                copies -> new DeleteOutcome(done.deleted(), done.commit(), copies, done.ids())));
   }
 
   /** Delays the outcome of a write until bare network names have their new meaning. */
@@ -495,17 +486,15 @@ record FederatedNode(
       FederatedListing<T, R> listing, Selection selection) {
     ReadWarnings warnings = warnings(selection);
     return confirmedLister(selection)
-        .compose(
-            lister ->
-                redirects
-                    ? lister
-                        .referrals(local, selection, reach.scope())
-                        .compose(
-                            referrals ->
-                                listing
-                                    .listLocal(local, selection)
-                                    .map(items -> new Listed<>(items, referrals)))
-                    : lister.list(listing, local, selection, reach).map(warnings::list));
+        .compose(lister ->
+            redirects
+                ? lister
+                    .referrals(local, selection, reach.scope())
+                    .compose(referrals ->
+                        listing
+                            .listLocal(local, selection)
+                            .map(items -> new Listed<>(items, referrals)))
+                : lister.list(listing, local, selection, reach).map(warnings::list));
   }
 
   @Override
@@ -640,9 +629,8 @@ record FederatedNode(
             Stream.of(own), federation.listedSettings().values().stream().map(ListedSettings::held))
         .flatMap(held -> held.entrySet().stream())
         .filter(one -> networks.test(one.getKey().network()))
-        .forEach(
-            one ->
-                all.computeIfAbsent(one.getKey(), key -> new HashSet<>()).addAll(one.getValue()));
+        .forEach(one ->
+            all.computeIfAbsent(one.getKey(), key -> new HashSet<>()).addAll(one.getValue()));
     return all;
   }
 

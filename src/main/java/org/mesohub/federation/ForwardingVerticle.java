@@ -350,48 +350,43 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   /** Replaces the set of peers. Queries in flight continue with the previous set. */
   public Future<?> meet(List<Peer> newPeers) {
-    return Future.future(
-        promise ->
-            started(loop)
-                .runOnContext(
-                    v ->
-                        applyPeers(started(peers), newPeers).<Void>mapEmpty().onComplete(promise)));
+    return Future.future(promise ->
+        started(loop)
+            .runOnContext(
+                v -> applyPeers(started(peers), newPeers).<Void>mapEmpty().onComplete(promise)));
   }
 
   private Future<?> applyPeers(PeerConnections connections, List<Peer> newPeers) {
     return connections
         .update(newPeers)
-        .map(
-            updated -> {
-              var planner =
-                  new RoutePlanner(
-                      settings,
-                      commits,
-                      overflowLocations,
-                      workers,
-                      () -> resultWarnings.outdated(Scope.AUTO));
-              var lists = new PeerListClient(vertx, settings.cluster(), connections.clients());
-              List<PeerTracker> current = connections.trackers();
-              reads.set(
-                  new OutboundReads(
-                      local,
-                      new Forwarder(
-                          vertx, settings, workers, planner, current, connections.clients()),
-                      new ListFanOut(
-                          vertx, settings, workers, guard, planner, policies, current, lists),
-                      new ObjectLocator(vertx, settings, workers, current, lists),
-                      Map.copyOf(connections.clients()),
-                      started(publisher),
-                      started(barrier),
-                      started(confirmed),
-                      resultWarnings));
-              return updated;
-            })
-        .compose(
-            updated ->
-                holdings == null
-                    ? Future.succeededFuture()
-                    : holdings.update(reads().lister()).mapEmpty());
+        .map(updated -> {
+          var planner =
+              new RoutePlanner(
+                  settings,
+                  commits,
+                  overflowLocations,
+                  workers,
+                  () -> resultWarnings.outdated(Scope.AUTO));
+          var lists = new PeerListClient(vertx, settings.cluster(), connections.clients());
+          List<PeerTracker> current = connections.trackers();
+          reads.set(
+              new OutboundReads(
+                  local,
+                  new Forwarder(vertx, settings, workers, planner, current, connections.clients()),
+                  new ListFanOut(
+                      vertx, settings, workers, guard, planner, policies, current, lists),
+                  new ObjectLocator(vertx, settings, workers, current, lists),
+                  Map.copyOf(connections.clients()),
+                  started(publisher),
+                  started(barrier),
+                  started(confirmed),
+                  resultWarnings));
+          return updated;
+        })
+        .compose(updated ->
+            holdings == null
+                ? Future.succeededFuture()
+                : holdings.update(reads().lister()).mapEmpty());
   }
 
   @Override
@@ -441,18 +436,16 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     Future<CatalogueState> own = catalogue.confirmed().get();
     return started(barrier)
         .relay(request, policies.sources(request.ticket().path()))
-        .compose(
-            downstream ->
-                own.map(
-                    state -> {
-                      started(loop)
-                          .runOnContext(
-                              v -> started(publisher).flush(request.ticket().caller(), downstream));
-                      var versions = new HashMap<>(downstream);
-                      routes.retainKnown(request.ticket().caller(), versions.keySet());
-                      versions.put(settings.cluster(), state.commit());
-                      return versions;
-                    }));
+        .compose(downstream ->
+            own.map(state -> {
+              started(loop)
+                  .runOnContext(
+                      v -> started(publisher).flush(request.ticket().caller(), downstream));
+              var versions = new HashMap<>(downstream);
+              routes.retainKnown(request.ticket().caller(), versions.keySet());
+              versions.put(settings.cluster(), state.commit());
+              return versions;
+            }));
   }
 
   @Override
@@ -484,14 +477,13 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   public void leave() {
     Context own = loop.get();
     if (own != null) {
-      own.runOnContext(
-          v -> {
-            started(publisher).end(ApiException.unavailable("this node is shutting down"));
-            PeerConnections connections = peers.get();
-            if (connections != null) {
-              connections.leave();
-            }
-          });
+      own.runOnContext(v -> {
+        started(publisher).end(ApiException.unavailable("this node is shutting down"));
+        PeerConnections connections = peers.get();
+        if (connections != null) {
+          connections.leave();
+        }
+      });
     }
   }
 

@@ -101,10 +101,8 @@ record InboundReplication(
       }
     }
     return older.entrySet().stream()
-        .filter(
-            holder ->
-                changes.stream()
-                    .anyMatch(edit -> EditExchange.changesCopies(edit, holder.getValue())))
+        .filter(holder ->
+            changes.stream().anyMatch(edit -> EditExchange.changesCopies(edit, holder.getValue())))
         .map(holder -> EditExchange.tooOld(holder.getKey()));
   }
 
@@ -117,13 +115,11 @@ record InboundReplication(
 
     return confirmed
         .get()
-        .compose(
-            state ->
-                workers.executeBlocking(
-                    () ->
-                        openPullRound(
-                            to, cursor, policies.pullable(to, choice), state.commit(), copy),
-                    false));
+        .compose(state ->
+            workers.executeBlocking(
+                () ->
+                    openPullRound(to, cursor, policies.pullable(to, choice), state.commit(), copy),
+                false));
   }
 
   /** Opens the round that a pulling cluster has requested. Blocks. */

@@ -40,16 +40,12 @@ public record LinkRoute(
             : HostPort.parse(address)
                 .map(at -> (tls || at.port() == 443 ? "https://" : "http://") + at);
     return url.flatMap(WebAddress::tryParse)
-        .filter(
-            at ->
-                at.port() > 0
-                    && at.userInfo().isEmpty()
-                    && HostPort.parse(authority(at)).isPresent())
+        .filter(at ->
+            at.port() > 0 && at.userInfo().isEmpty() && HostPort.parse(authority(at)).isPresent())
         .map(at -> (at.isSecure() ? "https://" : "http://") + authority(at))
-        .orElseThrow(
-            () ->
-                ApiException.invalid(
-                    "--address: expected HOST:PORT, or a URL without credentials such as https://hub.example.org"));
+        .orElseThrow(() ->
+            ApiException.invalid(
+                "--address: expected HOST:PORT, or a URL without credentials such as https://hub.example.org"));
   }
 
   /** The host and port of a result of {@link #url}. */
@@ -91,10 +87,9 @@ public record LinkRoute(
     }
     return Proxies.tryParse(text)
         .map(Proxies::options)
-        .orElseThrow(
-            () ->
-                ApiException.invalid(
-                    "the proxy of --proxy or https_proxy is not supported: expected http://[user:password@]host:port, or --proxy none"));
+        .orElseThrow(() ->
+            ApiException.invalid(
+                "the proxy of --proxy or https_proxy is not supported: expected http://[user:password@]host:port, or --proxy none"));
   }
 
   /** Omits the key and the proxy's password. */

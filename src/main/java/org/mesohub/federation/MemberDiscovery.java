@@ -103,11 +103,10 @@ final class MemberDiscovery {
     }
     var next = link.toBuilder().clearMembers().putAllMembers(members).clearVerified();
     return Future.join(List.copyOf(probes.values()))
-        .transform(
-            all -> {
-              urls.removeIf(url -> Objects.requireNonNull(probes.get(url)).failed());
-              return Future.succeededFuture(next.addAllVerified(urls).build());
-            });
+        .transform(all -> {
+          urls.removeIf(url -> Objects.requireNonNull(probes.get(url)).failed());
+          return Future.succeededFuture(next.addAllVerified(urls).build());
+        });
   }
 
   private Future<?> probe(String url) {

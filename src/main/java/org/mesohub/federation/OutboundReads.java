@@ -57,10 +57,9 @@ record OutboundReads(
     for (PeerTracker peer : lister.trackers()) {
       PeerView view = peer.view();
       Stream.concat(Stream.of(view), view.behind().stream().map(PeerView.Behind::view))
-          .forEach(
-              one ->
-                  versions.add(
-                      one.peer() + "=" + one.version() + (peer.isInOrder(one, now) ? "" : "?")));
+          .forEach(one ->
+              versions.add(
+                  one.peer() + "=" + one.version() + (peer.isInOrder(one, now) ? "" : "?")));
     }
     return versions.toString() + lister.policies().receivedVersion();
   }
@@ -108,16 +107,14 @@ record OutboundReads(
                 newRequest(from, query, order, reach),
                 request -> forwarder.replan(request, filter, observer));
     return endQuiet(query.selection(), reach)
-        .compose(
-            fresh ->
-                planned(
-                    newRequest(from, query, order, reach),
-                    request -> forwarder.prepare(request, filter, observer)))
-        .compose(
-            read ->
-                mayInvolvePeers(query.selection())
-                    ? confirmed.of(read, reach.deadlineNanos(), replan)
-                    : Future.succeededFuture(read));
+        .compose(fresh ->
+            planned(
+                newRequest(from, query, order, reach),
+                request -> forwarder.prepare(request, filter, observer)))
+        .compose(read ->
+            mayInvolvePeers(query.selection())
+                ? confirmed.of(read, reach.deadlineNanos(), replan)
+                : Future.succeededFuture(read));
   }
 
   /** Digests that follow an owner's rename would rule out the former name without a word. */

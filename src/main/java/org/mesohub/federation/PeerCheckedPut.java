@@ -108,27 +108,23 @@ record PeerCheckedPut(
     NodeApi federated = node.reaching(new Reach(Scope.AUTO, System.nanoTime() + TIMEOUT_NANOS));
     return Future.succeededFuture(extent.rows())
         .compose(node::mayHavePeerEdits)
-        .compose(
-            needsPeers ->
-                needsPeers
-                    ? PeerRules.adjustments(federated, extent.rows())
-                    : Future.succeededFuture(List.<Edit>of()))
-        .map(
-            edits ->
-                edits.stream()
-                    .filter(
-                        edit ->
-                            extent.columns().stream()
-                                .anyMatch(
-                                    edit.change() instanceof Change.Rule rule
-                                        ? Target.of(rule)::covers
-                                        : Target::isCounter))
-                    .findFirst()
-                    .map(Overlaps::putWarning))
+        .compose(needsPeers ->
+            needsPeers
+                ? PeerRules.adjustments(federated, extent.rows())
+                : Future.succeededFuture(List.<Edit>of()))
+        .map(edits ->
+            edits.stream()
+                .filter(edit ->
+                    extent.columns().stream()
+                        .anyMatch(
+                            edit.change() instanceof Change.Rule rule
+                                ? Target.of(rule)::covers
+                                : Target::isCounter))
+                .findFirst()
+                .map(Overlaps::putWarning))
         .timeout(TIMEOUT_NANOS, TimeUnit.NANOSECONDS)
         .otherwise(failure -> Optional.of(PeerRules.notCompared(failure)))
-        .map(
-            warning ->
-                warning.map(outcome.findings()::withWarning).map(outcome::with).orElse(outcome));
+        .map(warning ->
+            warning.map(outcome.findings()::withWarning).map(outcome::with).orElse(outcome));
   }
 }

@@ -151,11 +151,10 @@ final class PeerConnections implements PeerDirectory {
       if (existing != null && current.equals(names) && existing.tracker().peer().equals(peer)) {
         removed.remove(peer.cluster());
         connected =
-            connected.map(
-                before -> {
-                  next.put(peer.cluster(), existing);
-                  return before;
-                });
+            connected.map(before -> {
+              next.put(peer.cluster(), existing);
+              return before;
+            });
       } else {
         if (existing != null) {
           existing.stop().run(); // its replacement registers under the same name
@@ -163,26 +162,24 @@ final class PeerConnections implements PeerDirectory {
         connected =
             connected
                 .compose(before -> connect(peer))
-                .map(
-                    connection -> {
-                      next.put(peer.cluster(), connection);
-                      return connection;
-                    });
+                .map(connection -> {
+                  next.put(peer.cluster(), connection);
+                  return connection;
+                });
       }
     }
     return connected
         .onFailure(e -> next.values().forEach(this::discard))
-        .map(
-            all -> {
-              connections = next;
-              names = current;
-              trackers = next.values().stream().map(Connection::tracker).toList();
-              Map<String, PeerClient> nextClients = new HashMap<>();
-              next.forEach((cluster, connection) -> nextClients.put(cluster, connection.client()));
-              clients = Map.copyOf(nextClients);
-              removed.values().forEach(this::retire);
-              return all;
-            });
+        .map(all -> {
+          connections = next;
+          names = current;
+          trackers = next.values().stream().map(Connection::tracker).toList();
+          Map<String, PeerClient> nextClients = new HashMap<>();
+          next.forEach((cluster, connection) -> nextClients.put(cluster, connection.client()));
+          clients = Map.copyOf(nextClients);
+          removed.values().forEach(this::retire);
+          return all;
+        });
   }
 
   /** Closes a connection that a failed update has opened. */
@@ -251,16 +248,13 @@ final class PeerConnections implements PeerDirectory {
         var tunnelServer = new TunnelServer(vertx, context, peer);
         yield tunnelServer
             .start()
-            .map(
-                entry -> {
-                  tunnelServers.put(peer.cluster(), tunnelServer);
-                  Subscribed subscribed =
-                      subscribe(peer, peer.at(entry), tunnelServer::tunnelCount);
-                  tunnelServer.onTunnel(subscribed.link()::retry);
-                  tunnelServer.onClones(subscribed.tracker().identityLog()::recordClones);
-                  return subscribed.connection(
-                      () -> leave(peer, tunnelServer), tunnelServer::close);
-                });
+            .map(entry -> {
+              tunnelServers.put(peer.cluster(), tunnelServer);
+              Subscribed subscribed = subscribe(peer, peer.at(entry), tunnelServer::tunnelCount);
+              tunnelServer.onTunnel(subscribed.link()::retry);
+              tunnelServer.onClones(subscribed.tracker().identityLog()::recordClones);
+              return subscribed.connection(() -> leave(peer, tunnelServer), tunnelServer::close);
+            });
       }
       case CONTRACT -> {
         var tracker = new PeerTracker(peer, () -> 0);

@@ -118,10 +118,9 @@ record ReadWarnings(
               ? trackers.stream()
                   .filter(tracker -> tracker.cluster().equals(peer.cluster()))
                   .filter(tracker -> !needsOtherRoute(tracker))
-                  .mapToLong(
-                      tracker ->
-                          CopyLedger.completeMicros(
-                              withLatestAges(), tracker, wanted, withoutStations(tracker)))
+                  .mapToLong(tracker ->
+                      CopyLedger.completeMicros(
+                          withLatestAges(), tracker, wanted, withoutStations(tracker)))
                   .findFirst()
                   .orElse(0)
               : 0;
@@ -138,14 +137,12 @@ record ReadWarnings(
     Set<String> named = selection.namedNetworks();
     Set<String> direct = peer.remembered().networks();
     return trackers.stream()
-        .filter(
-            hub ->
-                hub.names().partners().containsKey(peer.cluster())
-                    && hub.remembered().clusters().containsKey(peer.cluster()))
-        .flatMap(
-            hub ->
-                hub.remembered().networks().stream()
-                    .filter(network -> !QualifiedName.owner(network).equals(hub.cluster())))
+        .filter(hub ->
+            hub.names().partners().containsKey(peer.cluster())
+                && hub.remembered().clusters().containsKey(peer.cluster()))
+        .flatMap(hub ->
+            hub.remembered().networks().stream()
+                .filter(network -> !QualifiedName.owner(network).equals(hub.cluster())))
         .anyMatch(
             network -> !direct.contains(network) && (named.isEmpty() || named.contains(network)));
   }
@@ -160,13 +157,10 @@ record ReadWarnings(
   private SortedSet<String> withoutStations(PeerTracker peer) {
     return peer.remembered().stations().entrySet().stream()
         .filter(ids -> !selection.stations().isEmpty())
-        .filter(
-            ids ->
-                selection.stations().stream()
-                    .noneMatch(
-                        one ->
-                            one.network().equals(ids.getKey())
-                                || ids.getValue().contains(one.station())))
+        .filter(ids ->
+            selection.stations().stream()
+                .noneMatch(one ->
+                    one.network().equals(ids.getKey()) || ids.getValue().contains(one.station())))
         .map(Map.Entry::getKey)
         .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -180,16 +174,14 @@ record ReadWarnings(
               ? copies.getOrDefault(peer.cluster(), peer)
               : peer.withWarning(Notice.plain(Severity.WARNING, conflict)));
     }
-    frozen.forEach(
-        (cluster, warnings) -> {
-          if (all.stream().noneMatch(peer -> peer.cluster().equals(cluster))) {
-            all.add(new PeerOutcome(cluster, State.OK, 0, ""));
-          }
-          for (Notice warning : warnings) {
-            all.replaceAll(
-                peer -> peer.cluster().equals(cluster) ? peer.withWarning(warning) : peer);
-          }
-        });
+    frozen.forEach((cluster, warnings) -> {
+      if (all.stream().noneMatch(peer -> peer.cluster().equals(cluster))) {
+        all.add(new PeerOutcome(cluster, State.OK, 0, ""));
+      }
+      for (Notice warning : warnings) {
+        all.replaceAll(peer -> peer.cluster().equals(cluster) ? peer.withWarning(warning) : peer);
+      }
+    });
     return all;
   }
 }

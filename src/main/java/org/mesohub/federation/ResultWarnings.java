@@ -179,11 +179,10 @@ final class ResultWarnings {
   private Set<StationKey> editedHere(Set<String> networks) {
     Ledger edits = copies.commits().now().edits().ledger();
     return edits.inForce().stream()
-        .filter(
-            edit ->
-                networks.contains(edit.station().network())
-                    && edit.stamp().cluster().isEmpty()
-                    && !(edit.change() instanceof Change.Rule))
+        .filter(edit ->
+            networks.contains(edit.station().network())
+                && edit.stamp().cluster().isEmpty()
+                && !(edit.change() instanceof Change.Rule))
         .map(edit -> edits.renames().current(edit.station()))
         .collect(Collectors.toSet());
   }
@@ -257,10 +256,8 @@ final class ResultWarnings {
     Stream<PositionConflict> merged =
         conflicts.stream()
             .filter(one -> federated && selection.covers(one.station()))
-            .filter(
-                one ->
-                    !reach.anonymous()
-                        || (access.allows(one.station().network()) && isPublic(one)));
+            .filter(one ->
+                !reach.anonymous() || (access.allows(one.station().network()) && isPublic(one)));
     return new ReadWarnings(
         state,
         this::state,
@@ -284,18 +281,16 @@ final class ResultWarnings {
 
   private boolean isPublic(PositionConflict conflict) {
     return Stream.of(conflict.cluster(), conflict.peer())
-        .allMatch(
-            cluster ->
-                cluster.equals(federation.cluster())
-                    || announces(cluster, conflict.station().network(), Set.of(Grant.ANONYMOUS)));
+        .allMatch(cluster ->
+            cluster.equals(federation.cluster())
+                || announces(cluster, conflict.station().network(), Set.of(Grant.ANONYMOUS)));
   }
 
   private boolean announces(String peer, String network, Set<Grant> grants) {
     return federation.announced().stream()
-        .anyMatch(
-            one ->
-                one.peer().equals(peer)
-                    && one.network().equals(network)
-                    && one.grants().containsAll(grants));
+        .anyMatch(one ->
+            one.peer().equals(peer)
+                && one.network().equals(network)
+                && one.grants().containsAll(grants));
   }
 }

@@ -55,10 +55,9 @@ final class AcceptingReader implements FormatReader {
       if (tables > 1) {
         refuseContradicted();
         // One table's station or zone is no evidence for the others.
-        accepted.removeIf(
-            one ->
-                !one.option().equals("mapping")
-                    || one.proposal().matches("(?sm).*^(station|zone) *:.*"));
+        accepted.removeIf(one ->
+            !one.option().equals("mapping")
+                || one.proposal().matches("(?sm).*^(station|zone) *:.*"));
       }
       accepted.forEach(sink::accepted);
       read(FormatReaders.readOnce(answered(), sink));

@@ -22,11 +22,10 @@ final class AskingReader extends ForwardingSink implements FormatReader {
     Answers watched =
         options
             .answers()
-            .withLines(
-                (network, headings) -> {
-                  current = List.copyOf(headings);
-                  return options.answers().lines(network, headings);
-                });
+            .withLines((network, headings) -> {
+              current = List.copyOf(headings);
+              return options.answers().lines(network, headings);
+            });
     reader = FormatReaders.readOnce(options.withAnswers(watched), this);
   }
 

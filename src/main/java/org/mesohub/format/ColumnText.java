@@ -272,10 +272,9 @@ public final class ColumnText {
   private static Column column(String label, String typed) {
     Column column =
         MappedVariables.column(label)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "'%s' is no column; write %s".formatted(typed, EXPECTED)));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "'%s' is no column; write %s".formatted(typed, EXPECTED)));
     Variable known = choice(column.variable()).orElse(null);
     if (known == null || known.unit().isEmpty()) {
       return column.withUnit(UnitNames.code(column.unit()).orElse(column.unit()));
@@ -288,24 +287,19 @@ public final class ColumnText {
   private static Optional<Variable> variable(String name, Function<String, List<String>> words) {
     String id = name.strip().toLowerCase(Locale.ROOT).replace(' ', '_');
     return choice(id.equals("battery") ? BATTERY : id)
-        .or(
-            () ->
-                choices().stream()
-                    .filter(
-                        one ->
-                            name.strip()
-                                .equalsIgnoreCase(
-                                    VariableDictionary.everydayLabels().get(one.id())))
-                    .findFirst())
-        .or(
-            () ->
-                words.apply(id.equals("temperature") ? "temp" : id).stream()
-                    .findFirst()
-                    .flatMap(ColumnText::choice))
-        .or(
-            () ->
-                MappedVariables.column(id)
-                    .filter(one -> one.intervalSeconds() == 0)
-                    .flatMap(one -> choice(one.variable())));
+        .or(() ->
+            choices().stream()
+                .filter(one ->
+                    name.strip()
+                        .equalsIgnoreCase(VariableDictionary.everydayLabels().get(one.id())))
+                .findFirst())
+        .or(() ->
+            words.apply(id.equals("temperature") ? "temp" : id).stream()
+                .findFirst()
+                .flatMap(ColumnText::choice))
+        .or(() ->
+            MappedVariables.column(id)
+                .filter(one -> one.intervalSeconds() == 0)
+                .flatMap(one -> choice(one.variable())));
   }
 }

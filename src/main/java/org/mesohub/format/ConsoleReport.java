@@ -94,33 +94,30 @@ public record ConsoleReport(
     Map<Column, Optional<Decimal>> stored = new TreeMap<>();
     Map<Column, List<FieldMeaning>> meanings = new HashMap<>();
     values(fields)
-        .forEach(
-            (column, cell) -> {
-              Column named = ofSensor(column, fields);
-              SensorRecord read =
-                  answered(cell.name, named, records.consoleAnswer(station.network(), cell.name));
-              SensorRecord sensor = changes.resolve(read, UnitSource.PROTOCOL);
-              Column target = sensor.column();
-              Optional<Decimal> value =
-                  cell.value.map(
-                      number -> sensor.isScaled() ? number.times(sensor.scale()) : number);
-              // A field that was given a column goes before one that has it by its name.
-              if (target != null
-                  && target.kind() == ValueKind.DECIMAL
-                  && (!target.equals(named)
-                      || stored.keySet().stream().noneMatch(target::supersedes))) {
-                stored.keySet().removeIf(target::supersedes);
-                stored.put(target, value);
-                meanings.put(target, changes.meanings(read, sensor));
-              }
-            });
-    stored.forEach(
-        (column, value) -> {
-          int index = batch.column(column);
-          value.ifPresentOrElse(
-              number -> batch.decimal(index, number.unscaled(), number.state()),
-              () -> batch.missing(index));
+        .forEach((column, cell) -> {
+          Column named = ofSensor(column, fields);
+          SensorRecord read =
+              answered(cell.name, named, records.consoleAnswer(station.network(), cell.name));
+          SensorRecord sensor = changes.resolve(read, UnitSource.PROTOCOL);
+          Column target = sensor.column();
+          Optional<Decimal> value =
+              cell.value.map(number -> sensor.isScaled() ? number.times(sensor.scale()) : number);
+          // A field that was given a column goes before one that has it by its name.
+          if (target != null
+              && target.kind() == ValueKind.DECIMAL
+              && (!target.equals(named)
+                  || stored.keySet().stream().noneMatch(target::supersedes))) {
+            stored.keySet().removeIf(target::supersedes);
+            stored.put(target, value);
+            meanings.put(target, changes.meanings(read, sensor));
+          }
         });
+    stored.forEach((column, value) -> {
+      int index = batch.column(column);
+      value.ifPresentOrElse(
+          number -> batch.decimal(index, number.unscaled(), number.state()),
+          () -> batch.missing(index));
+    });
     meanings.keySet().retainAll(stored.keySet());
     Meanings all = Meanings.of(meanings.values().stream().flatMap(List::stream).toList());
     return new ConsoleReport(
@@ -185,13 +182,11 @@ public record ConsoleReport(
     open.keySet().stream()
         .filter(name -> !matched.contains(name) && isHarmless(name))
         .limit(OWN_NAMES_MAX)
-        .forEach(
-            name -> {
-              Column own = own(name);
-              number(own, open.get(name))
-                  .ifPresent(
-                      number -> values.putIfAbsent(own, new Cell(name, Optional.of(number))));
-            });
+        .forEach(name -> {
+          Column own = own(name);
+          number(own, open.get(name))
+              .ifPresent(number -> values.putIfAbsent(own, new Cell(name, Optional.of(number))));
+        });
     dropUnreducedPressure(values);
     return values;
   }

@@ -52,10 +52,9 @@ public final class MappedVariables {
 
   private static Optional<Named> named(String name) {
     return VariableDictionary.named(name)
-        .filter(
-            named ->
-                WORDS.contains(named.source())
-                    || VariableDictionary.named(named.source(), name).isPresent());
+        .filter(named ->
+            WORDS.contains(named.source())
+                || VariableDictionary.named(named.source(), name).isPresent());
   }
 
   /** {@code @2.0} is {@code @2}. */

@@ -82,13 +82,12 @@ public final class Wis2boxTemplate {
       """
           .lines()
           .map(line -> line.split(" ", -1))
-          .map(
-              line ->
-                  new Entry(
-                      line[0],
-                      line.length == 1
-                          ? Column.decimal(line[0], 0, "")
-                          : VariableDictionary.byLabel(line[1]).orElseThrow()))
+          .map(line ->
+              new Entry(
+                  line[0],
+                  line.length == 1
+                      ? Column.decimal(line[0], 0, "")
+                      : VariableDictionary.byLabel(line[1]).orElseThrow()))
           .toList();
 
   public static final Map<String, Entry> BY_HEADING =

@@ -114,11 +114,10 @@ public final class Wis2boxWriter implements BatchWriter {
   public void rows(ObservationBatch batch, int from, int to, ByteBuilder out) {
     List<Feed> feeds =
         batch.columns().stream()
-            .flatMap(
-                cells ->
-                    Wis2boxTemplate.VALUES.stream()
-                        .filter(entry -> fits(cells.column(), entry.column()))
-                        .map(entry -> new Feed(cells, entry)))
+            .flatMap(cells ->
+                Wis2boxTemplate.VALUES.stream()
+                    .filter(entry -> fits(cells.column(), entry.column()))
+                    .map(entry -> new Feed(cells, entry)))
             .sorted(Comparator.comparing(feed -> feed.cells.column(), PREFERENCE))
             .toList();
     for (int row = from; row < to; row++) {

@@ -55,22 +55,20 @@ public final class AnnouncementCodec {
     var former = new HashMap<String, List<String>>();
     message
         .getFormerNamesList()
-        .forEach(
-            one ->
-                former
-                    .computeIfAbsent(one.getNetwork(), absent -> new ArrayList<>())
-                    .add(one.getName()));
+        .forEach(one ->
+            former
+                .computeIfAbsent(one.getNetwork(), absent -> new ArrayList<>())
+                .add(one.getName()));
     return message.getSharesList().stream()
-        .map(
-            share ->
-                new AnnouncedNetwork(
-                    share.getNetwork(),
-                    peer,
-                    Partner.grants(share),
-                    descriptions.getOrDefault(share.getNetwork(), NetworkDescription.NONE),
-                    former.getOrDefault(share.getNetwork(), List.of()),
-                    disclosures.get(share.getNetwork()),
-                    ruled.get(share.getNetwork())))
+        .map(share ->
+            new AnnouncedNetwork(
+                share.getNetwork(),
+                peer,
+                Partner.grants(share),
+                descriptions.getOrDefault(share.getNetwork(), NetworkDescription.NONE),
+                former.getOrDefault(share.getNetwork(), List.of()),
+                disclosures.get(share.getNetwork()),
+                ruled.get(share.getNetwork())))
         .toList();
   }
 

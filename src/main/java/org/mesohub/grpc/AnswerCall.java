@@ -69,13 +69,12 @@ public final class AnswerCall {
     var options = new RequestOptions().setMethod(HttpMethod.POST).setServer(address).setURI(PATH);
     return client
         .request(options)
-        .map(
-            request -> {
-              if (token != null) {
-                request.putHeader("authorization", "Bearer " + token);
-              }
-              return new AnswerCall(request);
-            });
+        .map(request -> {
+          if (token != null) {
+            request.putHeader("authorization", "Bearer " + token);
+          }
+          return new AnswerCall(request);
+        });
   }
 
   /** Sends a serialized query. */
@@ -89,10 +88,9 @@ public final class AnswerCall {
         .putHeader("te", "trailers")
         .setChunked(true)
         .send(Buffer.buffer().appendByte((byte) 0).appendInt(message.length).appendBytes(message))
-        .recover(
-            e ->
-                Future.failedFuture(
-                    e instanceof StreamResetException reset ? GrpcErrorException.create(reset) : e))
+        .recover(e ->
+            Future.failedFuture(
+                e instanceof StreamResetException reset ? GrpcErrorException.create(reset) : e))
         .map(received -> listen(received, listener));
   }
 
@@ -109,13 +107,12 @@ public final class AnswerCall {
     received.exceptionHandler(listener::broke);
     received.endHandler(
         end -> ended(trailersOnly ? received.headers() : received.trailers(), listener));
-    received.handler(
-        bytes -> {
-          deframer.feed(bytes, message -> onMessage(message, listener));
-          if (!hasDemand) {
-            received.pause();
-          }
-        });
+    received.handler(bytes -> {
+      deframer.feed(bytes, message -> onMessage(message, listener));
+      if (!hasDemand) {
+        received.pause();
+      }
+    });
     return null;
   }
 

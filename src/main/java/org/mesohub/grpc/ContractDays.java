@@ -66,18 +66,16 @@ public final class ContractDays {
     return node.calledBy(call.caller())
         .reaching(ReadCalls.reach(call, scope))
         .countDays(TimeRange.ALL)
-        .map(
-            listed -> {
-              List<Day> visible =
-                  listed.items().stream()
-                      .filter(
-                          day ->
-                              access.allowsAll()
-                                  || day.getValue().networks().stream().anyMatch(access::allows))
-                      .map(Map.Entry::getKey)
-                      .toList();
-              return new Listed<>(visible, listed.peers());
-            });
+        .map(listed -> {
+          List<Day> visible =
+              listed.items().stream()
+                  .filter(day ->
+                      access.allowsAll()
+                          || day.getValue().networks().stream().anyMatch(access::allows))
+                  .map(Map.Entry::getKey)
+                  .toList();
+          return new Listed<>(visible, listed.peers());
+        });
   }
 
   private static Future<DateResponse> response(Listed<Day> days) {

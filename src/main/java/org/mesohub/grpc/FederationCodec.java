@@ -151,15 +151,14 @@ public final class FederationCodec {
     }
 
     return messages.stream()
-        .map(
-            other ->
-                new Reachable(
-                    other.getCluster(),
-                    other.getHops(),
-                    other.getVersion(),
-                    other.getAgeMs(),
-                    null,
-                    other.hasAbout() ? read(other.getCluster(), other.getAbout()) : null))
+        .map(other ->
+            new Reachable(
+                other.getCluster(),
+                other.getHops(),
+                other.getVersion(),
+                other.getAgeMs(),
+                null,
+                other.hasAbout() ? read(other.getCluster(), other.getAbout()) : null))
         .toList();
   }
 

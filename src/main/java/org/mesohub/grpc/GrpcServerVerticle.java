@@ -198,22 +198,21 @@ public final class GrpcServerVerticle extends VerticleBase {
         .requestHandler(request -> handle(request, grpc, web, uploads, influx))
         .invalidRequestHandler(GrpcServerVerticle::malformed)
         .listen(options.port() == 0 ? ANY_PORT : options.port(), options.host())
-        .compose(
-            open -> {
-              server = open;
-              LOG.debug("listening host={} port={}", options.host(), open.actualPort());
-              if (options.tls() != null) {
-                return Future.succeededFuture();
-              }
-              var filtered =
-                  UpgradeFilter.install(
-                      open,
-                      uri ->
-                          uri.startsWith(UploadTranscoder.PATH)
-                              || InfluxTranscoder.handles(uri)
-                              || isReport(uri));
-              return Future.fromCompletionStage(filtered, context).mapEmpty();
-            });
+        .compose(open -> {
+          server = open;
+          LOG.debug("listening host={} port={}", options.host(), open.actualPort());
+          if (options.tls() != null) {
+            return Future.succeededFuture();
+          }
+          var filtered =
+              UpgradeFilter.install(
+                  open,
+                  uri ->
+                      uri.startsWith(UploadTranscoder.PATH)
+                          || InfluxTranscoder.handles(uri)
+                          || isReport(uri));
+          return Future.fromCompletionStage(filtered, context).mapEmpty();
+        });
   }
 
   /** Shuts down gracefully: refuses new calls and gives running ones the drain time to finish. */

@@ -55,23 +55,21 @@ record HashedToken(Principal principal, byte[] hash, TokenInfo origin) {
     var all = new ArrayList<>(configured);
     stored.tokens().forEach(token -> all.add(of(token)));
     var grants = new HashMap<String, List<Set<?>>>();
-    all.replaceAll(
-        token -> {
-          Principal holder = token.principal;
-          Set<String> networks = current(holder.scope().networks(), aliases);
-          List<Set<?>> grant = List.of(holder.rights(), networks);
-          boolean overridden =
-              !grants.computeIfAbsent(holder.name(), first -> grant).equals(grant)
-                  && !token.origin.getConfigured();
-          var rights = new HashSet<>(holder.rights());
-          boolean refusedPeer =
-              stored.peerRefusal(holder.name()) != null && rights.remove(Right.PEER);
-          // Removing a peer must not lock out an administrator of the same name.
-          if (overridden || (refusedPeer && !rights.contains(Right.ADMIN))) {
-            rights.clear();
-          }
-          return token.granting(rights, new NetworkScope(networks, holder.scope().publicOnly()));
-        });
+    all.replaceAll(token -> {
+      Principal holder = token.principal;
+      Set<String> networks = current(holder.scope().networks(), aliases);
+      List<Set<?>> grant = List.of(holder.rights(), networks);
+      boolean overridden =
+          !grants.computeIfAbsent(holder.name(), first -> grant).equals(grant)
+              && !token.origin.getConfigured();
+      var rights = new HashSet<>(holder.rights());
+      boolean refusedPeer = stored.peerRefusal(holder.name()) != null && rights.remove(Right.PEER);
+      // Removing a peer must not lock out an administrator of the same name.
+      if (overridden || (refusedPeer && !rights.contains(Right.ADMIN))) {
+        rights.clear();
+      }
+      return token.granting(rights, new NetworkScope(networks, holder.scope().publicOnly()));
+    });
     return all;
   }
 

@@ -54,14 +54,13 @@ public final class HeardDigests {
   /** Returns the checksums of the digests held, which the peer need not send again. */
   public List<KnownDigest> known() {
     var known = new ArrayList<KnownDigest>();
-    digests.forEach(
-        (subject, digest) ->
-            known.add(
-                KnownDigest.newBuilder()
-                    .setCluster(subject.cluster())
-                    .setBeyond(subject.beyond())
-                    .setSum(digest.sum())
-                    .build()));
+    digests.forEach((subject, digest) ->
+        known.add(
+            KnownDigest.newBuilder()
+                .setCluster(subject.cluster())
+                .setBeyond(subject.beyond())
+                .setSum(digest.sum())
+                .build()));
     return known;
   }
 

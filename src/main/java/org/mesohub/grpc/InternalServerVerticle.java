@@ -104,12 +104,11 @@ public final class InternalServerVerticle extends VerticleBase {
         .connectionHandler(guard.connections()::opened)
         .requestHandler(request -> handle(request, grpc))
         .listen(options.port(), options.host())
-        .map(
-            open -> {
-              server = open;
-              LOG.debug("internal port host={} port={}", options.host(), open.actualPort());
-              return open;
-            });
+        .map(open -> {
+          server = open;
+          LOG.debug("internal port host={} port={}", options.host(), open.actualPort());
+          return open;
+        });
   }
 
   @Override
@@ -211,15 +210,13 @@ public final class InternalServerVerticle extends VerticleBase {
     request.exceptionHandler(ignored -> {});
     leadership
         .awaitKnown(LEADER_WAIT)
-        .onComplete(
-            known ->
-                context.runOnContext(
-                    ignored -> {
-                      if (!request.response().closed()) {
-                        serveIfLeader(request, grpc);
-                        request.resume();
-                      }
-                    }));
+        .onComplete(known ->
+            context.runOnContext(ignored -> {
+              if (!request.response().closed()) {
+                serveIfLeader(request, grpc);
+                request.resume();
+              }
+            }));
   }
 
   private HttpServerOptions serverOptions() {

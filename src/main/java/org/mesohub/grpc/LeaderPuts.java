@@ -60,16 +60,14 @@ public final class LeaderPuts {
       Supplier<ConsoleReport> report) {
     return Future.succeededFuture()
         .compose(start -> putOnce(principal, address, source, report.get()))
-        .recover(
-            failure ->
-                failure instanceof ApiException e
-                        && (e.reason() == Reason.UNAVAILABLE || e.reason() == Reason.INDETERMINATE)
-                        && System.nanoTime() - deadlineNanos < 0
-                    ? vertx
-                        .timer(RETRY_MS)
-                        .compose(
-                            later -> putBefore(deadlineNanos, principal, address, source, report))
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            failure instanceof ApiException e
+                    && (e.reason() == Reason.UNAVAILABLE || e.reason() == Reason.INDETERMINATE)
+                    && System.nanoTime() - deadlineNanos < 0
+                ? vertx
+                    .timer(RETRY_MS)
+                    .compose(later -> putBefore(deadlineNanos, principal, address, source, report))
+                : Future.failedFuture(failure));
   }
 
   private Future<Void> putOnce(
@@ -94,14 +92,13 @@ public final class LeaderPuts {
     PutSession put = services.node().calledBy(principal.caller()).put(options);
     return put.batch(report.row())
         .compose(accepted -> put.finish())
-        .andThen(
-            done -> {
-              if (done.succeeded()) {
-                services.metrics().put(done.result(), false);
-              } else {
-                put.cancel();
-              }
-            })
+        .andThen(done -> {
+          if (done.succeeded()) {
+            services.metrics().put(done.result(), false);
+          } else {
+            put.cancel();
+          }
+        })
         .mapEmpty();
   }
 

@@ -38,19 +38,18 @@ public final class ListCodec {
       throw ApiException.invalid("a station has an invalid name");
     }
     Description description =
-        Description.from(
-            field ->
-                switch (field) {
-                  case LATITUDE -> number(station.getLatitude());
-                  case LONGITUDE -> number(station.getLongitude());
-                  case ELEVATION -> number(station.getElevationM());
-                  case NAME -> station.getName();
-                  case STATE -> station.getState();
-                  case COUNTRY -> station.getCountry();
-                  case NETWORK_NAME -> station.getNetworkName();
-                  case STATUS -> station.getStatus();
-                  case TIME_ZONE -> station.getTimeZone();
-                });
+        Description.from(field ->
+            switch (field) {
+              case LATITUDE -> number(station.getLatitude());
+              case LONGITUDE -> number(station.getLongitude());
+              case ELEVATION -> number(station.getElevationM());
+              case NAME -> station.getName();
+              case STATE -> station.getState();
+              case COUNTRY -> station.getCountry();
+              case NETWORK_NAME -> station.getNetworkName();
+              case STATUS -> station.getStatus();
+              case TIME_ZONE -> station.getTimeZone();
+            });
     Period recorded = Period.always(description.withPositionOf(recorded(station, description)));
     return new NodeApi.StationInfo(
         new StationKey(network, id),
@@ -63,13 +62,12 @@ public final class ListCodec {
         station.getPlacesList().stream()
             .filter(at -> Double.isFinite(at.getLatitude() + at.getLongitude()))
             .sorted(Comparator.comparingLong(at -> at.getSinceUs()))
-            .map(
-                at ->
-                    new StationPlace(
-                        at.getSinceUs(),
-                        at.getLatitude(),
-                        at.getLongitude(),
-                        number(at.getElevationM())))
+            .map(at ->
+                new StationPlace(
+                    at.getSinceUs(),
+                    at.getLatitude(),
+                    at.getLongitude(),
+                    number(at.getElevationM())))
             .toList(),
         new NodeApi.ListedPlace(recorded.latitude(), recorded.longitude(), recorded.elevation()),
         station.hasHistory()

@@ -197,14 +197,13 @@ public final class NodePeers implements AutoCloseable {
         return Future.failedFuture(e);
       }
       return opened
-          .compose(
-              request -> {
-                keepAlive.watch(request.connection());
-                request.timeout(timeoutMillis, TimeUnit.MILLISECONDS);
-                Future<A> reply = request.response().compose(response -> response.last());
-                request.end(message);
-                return reply;
-              })
+          .compose(request -> {
+            keepAlive.watch(request.connection());
+            request.timeout(timeoutMillis, TimeUnit.MILLISECONDS);
+            Future<A> reply = request.response().compose(response -> response.last());
+            request.end(message);
+            return reply;
+          })
           .timeout(2 * timeoutMillis, TimeUnit.MILLISECONDS);
     }
   }

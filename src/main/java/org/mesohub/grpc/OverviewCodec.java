@@ -92,12 +92,11 @@ public final class OverviewCodec {
     return new Overview(
         header.getTimeUs(),
         header.getColumnsList().stream()
-            .map(
-                one ->
-                    new Heading(
-                        one.getName(),
-                        Kind.valueOf(one.getKind().name().substring(KIND_PREFIX.length())),
-                        one.getUnit()))
+            .map(one ->
+                new Heading(
+                    one.getName(),
+                    Kind.valueOf(one.getKind().name().substring(KIND_PREFIX.length())),
+                    one.getUnit()))
             .toList(),
         rows,
         header.getTotal(),

@@ -120,10 +120,8 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
 
   /** Deploys from the node's context, so that the listener is no child of the first caller. */
   private Future<PartnerListener> deploy(PartnerListener listener) {
-    return Future.future(
-        deployed ->
-            owner.runOnContext(
-                v -> vertx.deployVerticle(listener).map(listener).onComplete(deployed)));
+    return Future.future(deployed ->
+        owner.runOnContext(v -> vertx.deployVerticle(listener).map(listener).onComplete(deployed)));
   }
 
   /** Drains and closes the listener, which ends the links to it. */

@@ -95,13 +95,12 @@ public final class PassedCodec {
       String cluster, Collection<String> networks, Sharing sharing) {
     return networks.stream()
         .filter(sharing.closed()::containsKey)
-        .map(
-            network ->
-                ClosedNetwork.newBuilder()
-                    .setNetwork(network)
-                    .addAllClusters(new TreeSet<>(sharing.closed().get(network)))
-                    .addClusters(cluster)
-                    .build())
+        .map(network ->
+            ClosedNetwork.newBuilder()
+                .setNetwork(network)
+                .addAllClusters(new TreeSet<>(sharing.closed().get(network)))
+                .addClusters(cluster)
+                .build())
         .toList();
   }
 

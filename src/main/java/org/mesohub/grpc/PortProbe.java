@@ -30,17 +30,15 @@ record PortProbe(Vertx vertx, @Nullable PeerTls tls) {
     }
     return connect("bus", to.host(), to.busPort(), tls)
         // A member whose name is a loopback alias here binds this port on its external address.
-        .compose(
-            ip ->
-                ip.startsWith("127.") && !to.isLoopback()
-                    ? Future.succeededFuture()
-                    : connect("discovery", to.host(), to.discoveryPort(), null))
+        .compose(ip ->
+            ip.startsWith("127.") && !to.isLoopback()
+                ? Future.succeededFuture()
+                : connect("discovery", to.host(), to.discoveryPort(), null))
         .compose(ip -> connect("internal", to.host(), to.internalPort(), tls))
-        .compose(
-            ip ->
-                connectPublic(to)
-                    .map(result)
-                    .otherwise(e -> result.setWarning(prefix + e.getMessage())))
+        .compose(ip ->
+            connectPublic(to)
+                .map(result)
+                .otherwise(e -> result.setWarning(prefix + e.getMessage())))
         .otherwise(e -> result.setObstacle(prefix + e.getMessage()))
         .map(ProbeResponse.Builder::build);
   }
@@ -64,10 +62,8 @@ record PortProbe(Vertx vertx, @Nullable PeerTls tls) {
         .map(socket -> socket.remoteAddress().hostAddress())
         .timeout(PORT_MS, TimeUnit.MILLISECONDS)
         .andThen(done -> client.close())
-        .recover(
-            e ->
-                Future.failedFuture(
-                    " at %s:%d (%s port): %s".formatted(host, port, kind, explain(e))));
+        .recover(e ->
+            Future.failedFuture(" at %s:%d (%s port): %s".formatted(host, port, kind, explain(e))));
   }
 
   private static String explain(Throwable failure) {

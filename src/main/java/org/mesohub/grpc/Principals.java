@@ -213,12 +213,11 @@ public final class Principals implements Authenticator {
   public List<TokenSetting> configuredTokens() {
     return rules().hashedTokens.stream()
         .filter(token -> token.origin().getConfigured())
-        .map(
-            token ->
-                TokenSetting.newBuilder()
-                    .setInfo(token.info())
-                    .setHash(ByteString.copyFrom(token.hash()))
-                    .build())
+        .map(token ->
+            TokenSetting.newBuilder()
+                .setInfo(token.info())
+                .setHash(ByteString.copyFrom(token.hash()))
+                .build())
         .toList();
   }
 
@@ -532,10 +531,8 @@ public final class Principals implements Authenticator {
   public Set<String> peerTokenHolders(Right... further) {
     return rules().hashedTokens.stream()
         .map(HashedToken::principal)
-        .filter(
-            holder ->
-                holder.rights().contains(Right.PEER)
-                    && holder.rights().containsAll(List.of(further)))
+        .filter(holder ->
+            holder.rights().contains(Right.PEER) && holder.rights().containsAll(List.of(further)))
         .map(Principal::name)
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -121,21 +121,25 @@ public final class QuestionCodec {
    * not in it.
    */
   static Message write(Question question) {
-return switch (question) {
-case Question.Rows rows -> rows(rows.query(), rows.derive()).build();
-case Question.Count count -> rows(count.query(), count.derive()).setCountOnly(true).build();
-case Question.Latest latest -> latest(rows(latest.query(), latest.derive()));
-case Question.Table table -> {
-QueryRequest.Builder rows = rows(table.query(), !table.derived().isEmpty());
-yield table.latest() ? latest(rows) : rows.build();
-}
-case Question.Statistics statistics -> StatisticsCodec.request(statistics.options()).setSelection(FederationCodec.write(question.selection())).build();
-case Question.Check check -> check(rows(check.query(), false)).setZone(check.request().zone().getId()).build();
-case Question.Report report -> report(report.request());
-case Question.Workbook workbook -> workbook(workbook.options());
-case Question.Overview overview -> overview(overview.request());
-};
-}
+    return switch (question) {
+      case Question.Rows rows -> rows(rows.query(), rows.derive()).build();
+      case Question.Count count -> rows(count.query(), count.derive()).setCountOnly(true).build();
+      case Question.Latest latest -> latest(rows(latest.query(), latest.derive()));
+      case Question.Table table -> {
+        QueryRequest.Builder rows = rows(table.query(), !table.derived().isEmpty());
+        yield table.latest() ? latest(rows) : rows.build();
+      }
+      case Question.Statistics statistics ->
+          StatisticsCodec.request(statistics.options())
+              .setSelection(FederationCodec.write(question.selection()))
+              .build();
+      case Question.Check check ->
+          check(rows(check.query(), false)).setZone(check.request().zone().getId()).build();
+      case Question.Report report -> report(report.request());
+      case Question.Workbook workbook -> workbook(workbook.options());
+      case Question.Overview overview -> overview(overview.request());
+    };
+  }
 
   /** A question for the owner of its networks, without routing header and readable networks. */
   public static RelayedQuestion.Builder relayed(Question question) {

@@ -95,14 +95,13 @@ final class TableQuestionCodec {
     }
     List<RowTests.Interval> tests =
         message.getTestsList().stream()
-            .map(
-                test ->
-                    new RowTests.Interval(
-                        quantity(test.getQuantity()),
-                        test.getMin(),
-                        test.getMax(),
-                        test.getOutside(),
-                        null))
+            .map(test ->
+                new RowTests.Interval(
+                    quantity(test.getQuantity()),
+                    test.getMin(),
+                    test.getMax(),
+                    test.getOutside(),
+                    null))
             .toList();
     Query query =
         rows.toBuilder()

@@ -32,22 +32,19 @@ public final class TunnelSocket implements LinkEnd {
    * @param context the socket's context, on which this method must be called
    */
   public static TunnelSocket join(Context context, NetSocket socket, LinkEnd other) {
-    socket.handler(
-        bytes -> {
-          socket.pause();
-          other
-              .write(bytes)
-              .onComplete(
-                  written ->
-                      context.runOnContext(
-                          v -> {
-                            if (written.succeeded()) {
-                              socket.resume();
-                            } else {
-                              socket.close();
-                            }
-                          }));
-        });
+    socket.handler(bytes -> {
+      socket.pause();
+      other
+          .write(bytes)
+          .onComplete(written ->
+              context.runOnContext(v -> {
+                if (written.succeeded()) {
+                  socket.resume();
+                } else {
+                  socket.close();
+                }
+              }));
+    });
     socket.exceptionHandler(e -> socket.close());
     socket.endHandler(end -> other.end()); // ordered after the data already read
     return new TunnelSocket(context, socket);
@@ -68,15 +65,14 @@ public final class TunnelSocket implements LinkEnd {
   @Override
   public Future<Void> write(Buffer bytes) {
     Promise<Void> writable = Promise.promise();
-    context.runOnContext(
-        v -> {
-          socket.write(bytes).onFailure(e -> writable.tryFail(ApiException.unavailable(ENDED)));
-          if (socket.writeQueueFull()) {
-            socket.drainHandler(drained -> writable.tryComplete());
-          } else {
-            writable.tryComplete();
-          }
-        });
+    context.runOnContext(v -> {
+      socket.write(bytes).onFailure(e -> writable.tryFail(ApiException.unavailable(ENDED)));
+      if (socket.writeQueueFull()) {
+        socket.drainHandler(drained -> writable.tryComplete());
+      } else {
+        writable.tryComplete();
+      }
+    });
     return writable.future();
   }
 

@@ -61,13 +61,12 @@ public final class TypedNotes {
             .setMaintenance(note.equals(Maintenance.NOTE))
             .setReason(Disclosure.readable(edit.getReason()));
     Dismissal.of(note)
-        .ifPresent(
-            one ->
-                typed
-                    .getDismissalBuilder()
-                    .addAllChecks(one.checks())
-                    .addAllVariables(one.variables())
-                    .setAlert(one.alert()));
+        .ifPresent(one ->
+            typed
+                .getDismissalBuilder()
+                .addAllChecks(one.checks())
+                .addAllVariables(one.variables())
+                .setAlert(one.alert()));
     return typed.build();
   }
 

@@ -95,25 +95,23 @@ public final class VersionCodec {
     context.listed().forEach(key -> message.addListed(write(key)));
     context
         .moved()
-        .forEach(
-            (key, periods) -> {
-              for (TimeRange period : periods.isEmpty() ? List.of(new TimeRange(0, 0)) : periods) {
-                message
-                    .addMovedBuilder()
-                    .setStation(write(key))
-                    .setFromUs(period.fromMicros())
-                    .setToUs(period.toMicros());
-              }
-            });
+        .forEach((key, periods) -> {
+          for (TimeRange period : periods.isEmpty() ? List.of(new TimeRange(0, 0)) : periods) {
+            message
+                .addMovedBuilder()
+                .setStation(write(key))
+                .setFromUs(period.fromMicros())
+                .setToUs(period.toMicros());
+          }
+        });
     // A merge needs no reasons, and a rule must have one.
     context
         .edits()
-        .forEach(
-            edit ->
-                message.addEdits(
-                    EditCodec.write(PeerEditCodec.exported(edit)).toBuilder()
-                        .clearId()
-                        .setReason("-")));
+        .forEach(edit ->
+            message.addEdits(
+                EditCodec.write(PeerEditCodec.exported(edit)).toBuilder()
+                    .clearId()
+                    .setReason("-")));
     return message.build();
   }
 
@@ -165,10 +163,9 @@ public final class VersionCodec {
     }
     return new VersionRead(
         message.getUnfilteredList().stream()
-            .map(
-                part ->
-                    new VersionRead.Days(
-                        part.getFirstDay(), part.getLastDay(), Set.copyOf(part.getNetworksList())))
+            .map(part ->
+                new VersionRead.Days(
+                    part.getFirstDay(), part.getLastDay(), Set.copyOf(part.getNetworksList())))
             .toList());
   }
 }

@@ -136,12 +136,11 @@ public final class Completeness {
   private static String causes(List<PeerOutcome> failures) {
     String causes =
         failures.stream()
-            .map(
-                peer ->
-                    "cluster %s (%s)"
-                        .formatted(
-                            peer.cluster(),
-                            peer.state() + (peer.text().isEmpty() ? "" : ": " + peer.text())))
+            .map(peer ->
+                "cluster %s (%s)"
+                    .formatted(
+                        peer.cluster(),
+                        peer.state() + (peer.text().isEmpty() ? "" : ": " + peer.text())))
             .collect(Collectors.joining(", "));
     return causes.length() <= CAUSES_LENGTH_MAX
         ? causes

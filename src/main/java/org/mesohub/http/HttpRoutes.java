@@ -193,12 +193,11 @@ public final class HttpRoutes {
             .map(HttpInterface::metricTag)
             .orElse("other");
     // Not the response's end handler, which the port uses to detect idle connections.
-    rc.addBodyEndHandler(
-        ended ->
-            Timer.builder("mesohub.http.requests")
-                .tags("interface", tag, "status", Integer.toString(rc.response().getStatusCode()))
-                .register(registry)
-                .record(System.nanoTime() - begunNanos, TimeUnit.NANOSECONDS));
+    rc.addBodyEndHandler(ended ->
+        Timer.builder("mesohub.http.requests")
+            .tags("interface", tag, "status", Integer.toString(rc.response().getStatusCode()))
+            .register(registry)
+            .record(System.nanoTime() - begunNanos, TimeUnit.NANOSECONDS));
     rc.next();
   }
 
@@ -250,19 +249,18 @@ public final class HttpRoutes {
   private void ready(RoutingContext rc) {
     readiness
         .check()
-        .onSuccess(
-            result -> {
-              var body = new JsonObject().put("ready", result.ready());
-              if (!result.ready()) {
-                body.put("reason", result.reason());
-              }
-              List<String> problems = readiness.problems.get();
-              if (!problems.isEmpty()) {
-                // This route is public: omit the addresses and causes after the colon.
-                body.put("problems", problems.stream().map(line -> line.split(":", 2)[0]).toList());
-              }
-              json(rc, result.ready() ? 200 : 503, body);
-            });
+        .onSuccess(result -> {
+          var body = new JsonObject().put("ready", result.ready());
+          if (!result.ready()) {
+            body.put("reason", result.reason());
+          }
+          List<String> problems = readiness.problems.get();
+          if (!problems.isEmpty()) {
+            // This route is public: omit the addresses and causes after the colon.
+            body.put("problems", problems.stream().map(line -> line.split(":", 2)[0]).toList());
+          }
+          json(rc, result.ready() ? 200 : 503, body);
+        });
   }
 
   private void admitScrape(Web web, RoutingContext rc) {
@@ -287,11 +285,10 @@ public final class HttpRoutes {
         .get(
             (System.nanoTime() - createdNanos) / 1_000_000_000,
             () -> vertx.executeBlocking(() -> meters.scrape(), false))
-        .onSuccess(
-            text -> {
-              rc.response().putHeader("content-type", PROMETHEUS);
-              Responses.end(rc.request(), readableSeries(text, readable));
-            })
+        .onSuccess(text -> {
+          rc.response().putHeader("content-type", PROMETHEUS);
+          Responses.end(rc.request(), readableSeries(text, readable));
+        })
         .onFailure(rc::fail);
   }
 
@@ -299,11 +296,10 @@ public final class HttpRoutes {
   private static String readableSeries(String scrape, Predicate<String> readable) {
     return scrape
         .lines()
-        .filter(
-            line -> {
-              Matcher label = NETWORK_LABEL.matcher(line);
-              return !label.find() || readable.test(label.group(1));
-            })
+        .filter(line -> {
+          Matcher label = NETWORK_LABEL.matcher(line);
+          return !label.find() || readable.test(label.group(1));
+        })
         .collect(Collectors.joining("\n", "", "\n"));
   }
 

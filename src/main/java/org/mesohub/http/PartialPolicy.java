@@ -64,10 +64,9 @@ public final class PartialPolicy {
     return value == null
         ? null
         : TimeExpression.duration(value)
-            .orElseThrow(
-                () ->
-                    ApiException.invalid(
-                        "max-copy-age: '" + value + "' is not a duration such as 30m or 2d"));
+            .orElseThrow(() ->
+                ApiException.invalid(
+                    "max-copy-age: '" + value + "' is not a duration such as 30m or 2d"));
   }
 
   private static String option(@Nullable String query, String name) {

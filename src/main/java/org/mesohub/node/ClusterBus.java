@@ -40,28 +40,25 @@ record ClusterBus(Vertx vertx, BusEndpoint endpoint, BusWatchdog watchdog, Lifel
     return ClusteredBus.start(options, clusterId, membership, bind, Optional.ofNullable(tls))
         .recover(failure -> Future.failedFuture(Ports.bindFailure(failure, address)))
         .map(NameResolution::bySystem)
-        .compose(
-            vertx -> {
-              var endpoint =
-                  new BusEndpoint(
-                      vertx,
-                      clusterId,
-                      members.selfId(),
-                      members.others().stream().map(Member::id).toList());
-              endpoint.excludeBy(membership.levels()::refusal);
-              membership.onChange(new PeerSetUpdater(endpoint));
-              return endpoint
-                  .start()
-                  .map(
-                      ignored -> {
-                        var watchdog = new BusWatchdog(endpoint, membership);
-                        var lifelines = new Lifelines(vertx, membership, tls);
-                        watchdog.onReturn(lifelines::renew);
-                        return new ClusterBus(vertx, endpoint, watchdog, lifelines);
-                      })
-                  .recover(
-                      failure -> vertx.close().transform(closed -> Future.failedFuture(failure)));
-            });
+        .compose(vertx -> {
+          var endpoint =
+              new BusEndpoint(
+                  vertx,
+                  clusterId,
+                  members.selfId(),
+                  members.others().stream().map(Member::id).toList());
+          endpoint.excludeBy(membership.levels()::refusal);
+          membership.onChange(new PeerSetUpdater(endpoint));
+          return endpoint
+              .start()
+              .map(ignored -> {
+                var watchdog = new BusWatchdog(endpoint, membership);
+                var lifelines = new Lifelines(vertx, membership, tls);
+                watchdog.onReturn(lifelines::renew);
+                return new ClusterBus(vertx, endpoint, watchdog, lifelines);
+              })
+              .recover(failure -> vertx.close().transform(closed -> Future.failedFuture(failure)));
+        });
   }
 
   /** Keeps the endpoint's set of peers equal to the other members. */

@@ -246,12 +246,11 @@ final class ClusterModule implements AutoCloseable {
     if (change.ready() && catalogue.state().clusterId().isEmpty()) {
       catalogue
           .submit(Entry.newBuilder().setInit(Init.newBuilder().setCluster(clusterId)))
-          .onSuccess(
-              applied -> {
-                if (applied.hasRefused()) {
-                  LOG.error("{}", applied.getRefused().getMessage());
-                }
-              })
+          .onSuccess(applied -> {
+            if (applied.hasRefused()) {
+              LOG.error("{}", applied.getRefused().getMessage());
+            }
+          })
           .onFailure(
               failure -> LOG.warn("the catalogue has no cluster id yet: {}", failure.toString()));
     }

@@ -30,11 +30,10 @@ final class ComponentSettings {
   /** The names as the configuration has them. */
   static Names names(NodeConfig config, String clusterId) {
     var closed = new HashMap<>(config.federation().closed());
-    closed.replaceAll(
-        (network, clusters) ->
-            clusters.stream()
-                .map(name -> name.equals(NodeConfig.Federation.MEMBERS) ? Sharing.PEERS : name)
-                .collect(Collectors.toSet()));
+    closed.replaceAll((network, clusters) ->
+        clusters.stream()
+            .map(name -> name.equals(NodeConfig.Federation.MEMBERS) ? Sharing.PEERS : name)
+            .collect(Collectors.toSet()));
     return new Names(clusterId, config.networks().aliases(), Map.of(), closed, config.owned());
   }
 

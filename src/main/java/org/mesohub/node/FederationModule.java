@@ -205,27 +205,24 @@ final class FederationModule {
       }
       registry
           .connection(entry, configuredPeers)
-          .ifPresent(
-              peer -> {
-                all.add(peer);
-                peers.add(peer(entry, peer, null));
-              });
+          .ifPresent(peer -> {
+            all.add(peer);
+            peers.add(peer(entry, peer, null));
+          });
     }
     Stream<String> unlinked =
         applied.names(entry -> entry.connection() == Connection.INVITED).stream()
             .filter(name -> !appliedRoutes.containsKey(name))
-            .map(
-                name ->
-                    "partner %s is not connected since the restore: run mesohub access resume, and if the backup had no secrets, invite or join it again with --replace"
-                        .formatted(name));
+            .map(name ->
+                "partner %s is not connected since the restore: run mesohub access resume, and if the backup had no secrets, invite or join it again with --replace"
+                    .formatted(name));
     Stream<String> twice =
         applied
             .names(entry -> entry.connection() == Connection.CONFIGURED && entry.added() != null)
             .stream()
-            .map(
-                name ->
-                    "peer %s was added at runtime and is also in this node's configuration, which takes precedence here: remove it from the configuration, or run peer remove"
-                        .formatted(name));
+            .map(name ->
+                "peer %s was added at runtime and is also in this node's configuration, which takes precedence here: remove it from the configuration, or run peer remove"
+                    .formatted(name));
     clashes = Stream.concat(twice, unlinked).toList();
     trusted = all;
     if (config.isOpen()
@@ -242,9 +239,8 @@ final class FederationModule {
   /** Reads the peers' authority files, so that a changed file makes a changed peer. */
   static List<NodeConfig.Peer> withLoadedAuthorities(List<NodeConfig.Peer> peers) {
     return peers.stream()
-        .map(
-            peer ->
-                peer.withCredentials(peer.token(), peer.tls() == null ? null : peer.tls().loaded()))
+        .map(peer ->
+            peer.withCredentials(peer.token(), peer.tls() == null ? null : peer.tls().loaded()))
         .toList();
   }
 
@@ -280,11 +276,10 @@ final class FederationModule {
       verticle
           .meet(loadPeers())
           .onSuccess(all -> onPeersChanged.run())
-          .onFailure(
-              e -> {
-                LOG.error("the peer list could not be applied; retrying", e);
-                dirty = true;
-              });
+          .onFailure(e -> {
+            LOG.error("the peer list could not be applied; retrying", e);
+            dirty = true;
+          });
     }
   }
 
@@ -362,11 +357,10 @@ final class FederationModule {
   Future<?> start(Vertx vertx, Runnable onPeersChanged) {
     return vertx
         .deployVerticle(verticle)
-        .onSuccess(
-            deployed -> {
-              onPeersChanged.run();
-              vertx.setPeriodic(POLL_MS, timer -> refreshPeers(onPeersChanged));
-            });
+        .onSuccess(deployed -> {
+          onPeersChanged.run();
+          vertx.setPeriodic(POLL_MS, timer -> refreshPeers(onPeersChanged));
+        });
   }
 
   /** Notifies subscribed clusters that this node is shutting down. Calls in flight finish. */
@@ -390,13 +384,12 @@ final class FederationModule {
     names
         .get()
         .former()
-        .forEach(
-            (old, name) -> {
-              NetworkDescription moved = current.remove(old);
-              if (moved != null) {
-                current.putIfAbsent(name, moved);
-              }
-            });
+        .forEach((old, name) -> {
+          NetworkDescription moved = current.remove(old);
+          if (moved != null) {
+            current.putIfAbsent(name, moved);
+          }
+        });
     return current;
   }
 

@@ -77,16 +77,15 @@ final class ManagedMember implements AutoCloseable {
 
   /** Takes note of the shared keys of a start or a reload. Called with the supervisor's lock. */
   void loaded(ClusterModule cluster, SharedConfiguration shared) {
-    attempt(
-        () -> {
-          sync.loaded(cluster, shared);
-          if (!source.overridden().isEmpty()) {
-            LOG.warn(
-                "{} in {} are ignored: this member inherits them from the cluster",
-                source.overridden(),
-                source);
-          }
-        });
+    attempt(() -> {
+      sync.loaded(cluster, shared);
+      if (!source.overridden().isEmpty()) {
+        LOG.warn(
+            "{} in {} are ignored: this member inherits them from the cluster",
+            source.overridden(),
+            source);
+      }
+    });
   }
 
   /**
@@ -163,11 +162,10 @@ final class ManagedMember implements AutoCloseable {
             record.build(), LogBootstrap.roster(folder.data()).epoch() + 1, List.of(self)));
     Runnable undo =
         () ->
-            attempt(
-                () -> {
-                  folder.writeRecord(former);
-                  source.readForStart();
-                });
+            attempt(() -> {
+              folder.writeRecord(former);
+              source.readForStart();
+            });
     try {
       supervisor.restartWith(source.readForStart(), undo);
     } catch (ConfigException | RuntimeException e) {

@@ -75,13 +75,12 @@ final class MqttModule {
       var entry =
           Registers.entry(name, before == null ? 0 : before.version(), ByteString.copyFrom(value));
       return onCallersContext(parts.catalogue().submit(entry))
-          .compose(
-              applied ->
-                  applied.hasConflict()
-                      ? Future.failedFuture(applied.getConflict().getWhat())
-                      : applied.hasRefused()
-                          ? Future.failedFuture(applied.getRefused().getMessage())
-                          : Future.succeededFuture());
+          .compose(applied ->
+              applied.hasConflict()
+                  ? Future.failedFuture(applied.getConflict().getWhat())
+                  : applied.hasRefused()
+                      ? Future.failedFuture(applied.getRefused().getMessage())
+                      : Future.succeededFuture());
     }
 
     @Override

@@ -146,9 +146,8 @@ record NodeEnvironment(
             .awaitKnown(LEADER_WAIT_MAX)
             .otherwiseEmpty()
             .compose(known -> cluster.hasEstablishedLeader())
-            .compose(
-                established ->
-                    established ? warmUpFirst(vertx, cluster) : Future.succeededFuture());
+            .compose(established ->
+                established ? warmUpFirst(vertx, cluster) : Future.succeededFuture());
   }
 
   private Future<Void> warmUpFirst(Vertx vertx, ClusterModule cluster) {
@@ -164,9 +163,8 @@ record NodeEnvironment(
     cluster
         .monitor()
         .prepare()
-        .onFailure(
-            failure ->
-                LOG.info("warm-up for leadership failed; the first puts may be slow", failure))
+        .onFailure(failure ->
+            LOG.info("warm-up for leadership failed; the first puts may be slow", failure))
         .onComplete(done -> finished.tryComplete());
     return finished
         .future()

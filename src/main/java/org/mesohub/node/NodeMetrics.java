@@ -225,10 +225,8 @@ final class NodeMetrics {
   /** Registers metrics by member, and updates their set whenever the membership changes. */
   void members(Membership membership, RatisLog log, ReplicationCounters counters) {
     MultiGauge leaving = MultiGauge.builder("mesohub.member.leaving").register(registry);
-    membership.onChange(
-        members ->
-            leaving.register(
-                rows(members.all(), id -> members.leaving().contains(id) ? 1 : 0), true));
+    membership.onChange(members ->
+        leaving.register(rows(members.all(), id -> members.leaving().contains(id) ? 1 : 0), true));
     ofOthers("mesohub.raft.follower.lag", membership, id -> lag(log, id));
     ofOthers(
         "mesohub.replication.failures",

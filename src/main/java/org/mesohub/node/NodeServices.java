@@ -198,44 +198,39 @@ final class NodeServices {
             registry,
             clockMicros);
     started(monitor)
-        .prepareWhile(
-            () ->
-                parts.isLeader().getAsBoolean()
-                    && !started(ingest).isBusy()
-                    && engine.retrieval.running() == 0);
+        .prepareWhile(() ->
+            parts.isLeader().getAsBoolean()
+                && !started(ingest).isBusy()
+                && engine.retrieval.running() == 0);
     alerts = alertService(parts);
     shutdown.await(Step.ALERTS, alerts::close, "the alerts");
     mqtt = new MqttModule(parts);
     shutdown.await(Step.MQTT, mqtt::close, "the brokers");
     return guarded
-        .compose(
-            ready ->
-                durable.logStep(
-                    "the log to record the cluster name", () -> federation.applyName(vertx)))
+        .compose(ready ->
+            durable.logStep(
+                "the log to record the cluster name", () -> federation.applyName(vertx)))
         .compose(ready -> federation.start(vertx, () -> metrics.peers(federation.api())))
         .andThen(ready -> node.startup().end())
-        .compose(
-            ready ->
-                ports.open(
-                    local,
-                    durable.store(),
-                    cluster,
-                    federation,
-                    security().principals(),
-                    started(alerts),
-                    remembered,
-                    started(ingest).sensors(),
-                    new StoredConsoles(settings, catalogue::state, networks::network, clockMicros),
-                    started(mqtt)::status,
-                    () -> DisclosureUpgrade.notices(catalogue.state().registers()),
-                    settings.view(
-                        StoredSite.KIND, all -> StoredSite.in(catalogue.state().registers())),
-                    join))
-        .compose(
-            ready -> {
-              started(alerts).start();
-              return started(mqtt).start();
-            })
+        .compose(ready ->
+            ports.open(
+                local,
+                durable.store(),
+                cluster,
+                federation,
+                security().principals(),
+                started(alerts),
+                remembered,
+                started(ingest).sensors(),
+                new StoredConsoles(settings, catalogue::state, networks::network, clockMicros),
+                started(mqtt)::status,
+                () -> DisclosureUpgrade.notices(catalogue.state().registers()),
+                settings.view(StoredSite.KIND, all -> StoredSite.in(catalogue.state().registers())),
+                join))
+        .compose(ready -> {
+          started(alerts).start();
+          return started(mqtt).start();
+        })
         .onSuccess(ready -> started(preparer).start());
   }
 

@@ -49,29 +49,26 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
     }
     return vertx
         .executeBlocking(() -> EmbeddedMongo.open(config.data().resolve("mongo"), 0))
-        .compose(
-            engine -> {
-              engine.compactWhenIdle(IDLE);
-              var options =
-                  new MongoOptions(
-                      engine.connectionString(),
-                      MongoOptions.of(engine.connectionString()).database(),
-                      deadline.toMillis(),
-                      MongoOptions.IN_FLIGHT_MAX,
-                      MongoOptions.WAITING_MAX);
-              var store =
-                  new NodeStore(
-                      engine,
-                      new MongoVerticle(options, engine, () -> shrink(vertx, engine), startup));
-              return vertx
-                  .deployVerticle(store.mongo)
-                  .map(id -> store)
-                  .recover(
-                      failure ->
-                          vertx
-                              .executeBlocking(Executors.callable(store::close))
-                              .transform(closed -> Future.failedFuture(failure)));
-            });
+        .compose(engine -> {
+          engine.compactWhenIdle(IDLE);
+          var options =
+              new MongoOptions(
+                  engine.connectionString(),
+                  MongoOptions.of(engine.connectionString()).database(),
+                  deadline.toMillis(),
+                  MongoOptions.IN_FLIGHT_MAX,
+                  MongoOptions.WAITING_MAX);
+          var store =
+              new NodeStore(
+                  engine, new MongoVerticle(options, engine, () -> shrink(vertx, engine), startup));
+          return vertx
+              .deployVerticle(store.mongo)
+              .map(id -> store)
+              .recover(failure ->
+                  vertx
+                      .executeBlocking(Executors.callable(store::close))
+                      .transform(closed -> Future.failedFuture(failure)));
+        });
   }
 
   /** Brings the node's data into this store, which may take hours; then watches for outages. */
@@ -131,12 +128,11 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
   /** Fails the log when the store stops: a node without a store must neither lead nor vote. */
   void propagateFailure(RatisLog log) {
     stopped()
-        .thenAcceptAsync(
-            stop -> {
-              if (stop.kind() == LogStop.Kind.DISK_FAILED) {
-                log.fail(stop.why());
-              }
-            });
+        .thenAcceptAsync(stop -> {
+          if (stop.kind() == LogStop.Kind.DISK_FAILED) {
+            log.fail(stop.why());
+          }
+        });
   }
 
   /**

@@ -242,9 +242,8 @@ final class Ports {
     return vertx
         .deployVerticle(http)
         .compose(deployed -> vertx.deployVerticle(listener))
-        .compose(
-            deployed ->
-                cluster == null ? Future.succeededFuture() : openInternal(services, http, cluster))
+        .compose(deployed ->
+            cluster == null ? Future.succeededFuture() : openInternal(services, http, cluster))
         .compose(deployed -> between.get())
         .compose(ready -> openPublic(services, http, cluster, federation.trusts()))
         .compose(opened -> openConsoles(config.senders()));

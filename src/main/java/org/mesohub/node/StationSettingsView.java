@@ -84,18 +84,16 @@ final class StationSettingsView implements Supplier<StationSettings> {
     }
     othersNetworks.removeAll(ownNetworks);
     var ofOwners = new HashMap<StationKey, ImpliedZones>();
-    listed.forEach(
-        (peer, settings) ->
-            settings
-                .zones()
-                .forEach(
-                    (station, zones) -> {
-                      // Another holder of a copy would only repeat what it remembers.
-                      if (QualifiedName.isQualified(station.network())
-                          || named.owned().contains(station.network() + "\t" + peer)) {
-                        ofOwners.merge(station, zones, ImpliedZones::and);
-                      }
-                    }));
+    listed.forEach((peer, settings) ->
+        settings
+            .zones()
+            .forEach((station, zones) -> {
+              // Another holder of a copy would only repeat what it remembers.
+              if (QualifiedName.isQualified(station.network())
+                  || named.owned().contains(station.network() + "\t" + peer)) {
+                ofOwners.merge(station, zones, ImpliedZones::and);
+              }
+            }));
     return new StationSettings(
         last.version(),
         zone,

@@ -77,13 +77,12 @@ final class StoreAndLog {
     Duration deadline = environment.timeouts().store();
     return startup
         .step("the store to open", () -> NodeStore.start(vertx, config, startup, deadline))
-        .map(
-            opened -> {
-              store = opened;
-              recordDiskFailure(opened.stopped());
-              shutdown.add(Step.DATABASE, opened::close);
-              return opened;
-            })
+        .map(opened -> {
+          store = opened;
+          recordDiskFailure(opened.stopped());
+          shutdown.add(Step.DATABASE, opened::close);
+          return opened;
+        })
         .compose(opened -> startup.step("the store's identity", () -> opened.mongo().claim(owner)))
         .compose(claimed -> startup.step("the store to be checked or copied", () -> settle(log)))
         .compose(settled -> startup.step("the checkpoint to be read", () -> readEvidence(log)))
@@ -95,12 +94,11 @@ final class StoreAndLog {
   }
 
   private Future<?> readEvidence(RaftConfig log) {
-    return vertx.executeBlocking(
-        () -> {
-          guard = new LogGuard(vertx, log, started(store).mongo(), machine);
-          shutdown.add(Step.CHECKPOINT, guard::close);
-          return guard;
-        });
+    return vertx.executeBlocking(() -> {
+      guard = new LogGuard(vertx, log, started(store).mongo(), machine);
+      shutdown.add(Step.CHECKPOINT, guard::close);
+      return guard;
+    });
   }
 
   private static Throwable withRemedy(Throwable failure) {
@@ -117,19 +115,17 @@ final class StoreAndLog {
         ? Future.succeededFuture()
         : Future.succeededFuture(membership.now())
             .map(ports::memberBind)
-            .compose(
-                bind ->
-                    startup.step(
-                        "the cluster bus to open",
-                        () ->
-                            ClusterBus.start(
-                                identity.clusterId(), membership, bind, config.cluster().tls())))
-            .map(
-                opened -> {
-                  bus = opened;
-                  shutdown.add(Step.BUS, () -> opened.close(Shutdown.STEP_MS));
-                  return opened;
-                });
+            .compose(bind ->
+                startup.step(
+                    "the cluster bus to open",
+                    () ->
+                        ClusterBus.start(
+                            identity.clusterId(), membership, bind, config.cluster().tls())))
+            .map(opened -> {
+              bus = opened;
+              shutdown.add(Step.BUS, () -> opened.close(Shutdown.STEP_MS));
+              return opened;
+            });
   }
 
   private Future<?> startLog() {
@@ -146,30 +142,27 @@ final class StoreAndLog {
     raft = verticle;
     if (bus != null) {
       bus.watchdog()
-          .onFenced(
-              reason ->
-                  vertx.executeBlocking(Executors.callable(() -> verticle.fence(reason)), false));
+          .onFenced(reason ->
+              vertx.executeBlocking(Executors.callable(() -> verticle.fence(reason)), false));
     }
     return startup.step(
         membership == null ? "the log to be replayed" : "the join handshake and the log",
         () ->
             vertx
                 .deployVerticle(verticle)
-                .andThen(
-                    deployed -> {
-                      if (deployed.succeeded()) {
-                        recordDiskFailure(verticle.log().stopped());
-                      }
-                    }));
+                .andThen(deployed -> {
+                  if (deployed.succeeded()) {
+                    recordDiskFailure(verticle.log().stopped());
+                  }
+                }));
   }
 
   private void recordDiskFailure(CompletableFuture<LogStop> stopped) {
-    stopped.thenAccept(
-        stop -> {
-          if (stop.kind() == LogStop.Kind.DISK_FAILED) {
-            DiskFailure.record(config.data());
-          }
-        });
+    stopped.thenAccept(stop -> {
+      if (stop.kind() == LogStop.Kind.DISK_FAILED) {
+        DiskFailure.record(config.data());
+      }
+    });
   }
 
   /** Whether the store or the bus is still opening, so that no other member can add this node. */
@@ -200,12 +193,10 @@ final class StoreAndLog {
     }
     var init = Entry.newBuilder().setInit(Init.newBuilder().setCluster(identity.clusterId()));
     return logStep("the log to record the cluster id", () -> catalogue().submit(init))
-        .compose(
-            applied ->
-                applied.hasRefused()
-                    ? Future.failedFuture(
-                        new IllegalStateException(applied.getRefused().getMessage()))
-                    : Future.succeededFuture());
+        .compose(applied ->
+            applied.hasRefused()
+                ? Future.failedFuture(new IllegalStateException(applied.getRefused().getMessage()))
+                : Future.succeededFuture());
   }
 
   private Future<?> emptySpill() {

@@ -224,12 +224,11 @@ public final class Supervisor {
   private void watch(Node running) {
     running
         .stopped()
-        .thenAccept(
-            stop -> {
-              if (node() == running && mayRestart(running, stop)) {
-                inBackground(() -> restart(running, stop));
-              }
-            });
+        .thenAccept(stop -> {
+          if (node() == running && mayRestart(running, stop)) {
+            inBackground(() -> restart(running, stop));
+          }
+        });
   }
 
   private boolean mayRestart(Node stopped, LogStop stop) {
@@ -275,13 +274,12 @@ public final class Supervisor {
   Future<Node> retryStart(Throwable failure) {
     LOG.error("the node failed to start; retrying", failure);
     Promise<Node> result = Promise.promise();
-    inBackground(
-        () -> {
-          startUntilRunning(() -> pause(RETRY_MS));
-          Node started = node;
-          result.handle(
-              started == null ? Future.failedFuture(failure) : Future.succeededFuture(started));
-        });
+    inBackground(() -> {
+      startUntilRunning(() -> pause(RETRY_MS));
+      Node started = node;
+      result.handle(
+          started == null ? Future.failedFuture(failure) : Future.succeededFuture(started));
+    });
     return result.future();
   }
 

@@ -111,11 +111,10 @@ record TokenModule(
 
   /** Stores the {@link FirstToken} of a new node. Call it before any port opens. */
   Future<?> storeFirst(StoredTokens tokens) {
-    return vertx.executeBlocking(
-        () -> {
-          new FirstToken(config.data()).hash().ifPresent(tokens::storeFirst);
-          return null;
-        });
+    return vertx.executeBlocking(() -> {
+      new FirstToken(config.data()).hash().ifPresent(tokens::storeFirst);
+      return null;
+    });
   }
 
   /** The name, the tokens and the rejected rows of this cluster, for backups and restores. */

@@ -61,32 +61,25 @@ public final class TrainingClient {
 
   private Future<?> putAndRead(List<PutRequest> rows) {
     return call(ObservationServiceGrpcClient.Put, rows)
-        .compose(
-            stored ->
-                call(
-                    ObservationServiceGrpcClient.Query, List.of(QueryRequest.getDefaultInstance())))
-        .compose(
-            read ->
-                call(
-                    ObservationServiceGrpcClient.Latest,
-                    List.of(LatestRequest.getDefaultInstance())));
+        .compose(stored ->
+            call(ObservationServiceGrpcClient.Query, List.of(QueryRequest.getDefaultInstance())))
+        .compose(read ->
+            call(ObservationServiceGrpcClient.Latest, List.of(LatestRequest.getDefaultInstance())));
   }
 
   private <Q, R> Future<Void> call(ServiceMethod<R, Q> method, List<Q> messages) {
     return client
         .request(node, method)
-        .compose(
-            request -> {
-              request.headers().set("authorization", "Bearer " + TOKEN.secret());
-              messages.forEach(request::write);
-              request.end();
-              return request.response();
-            })
-        .compose(
-            response -> {
-              response.handler(message -> {});
-              return response.end();
-            });
+        .compose(request -> {
+          request.headers().set("authorization", "Bearer " + TOKEN.secret());
+          messages.forEach(request::write);
+          request.end();
+          return request.response();
+        })
+        .compose(response -> {
+          response.handler(message -> {});
+          return response.end();
+        });
   }
 
   /** A put of one row, in a network named after the client. */

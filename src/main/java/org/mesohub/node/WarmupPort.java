@@ -67,22 +67,16 @@ record WarmupPort(
             .results(results)
             .build();
     return vertx
-        .executeBlocking(
-            () ->
-                new GrpcServerVerticle(
-                    new GrpcOptions("127.0.0.1", freePort(), 0),
-                    own,
-                    guard.get(),
-                    http.unmetered(web)))
-        .compose(
-            server ->
-                vertx
-                    .deployVerticle(server)
-                    .map(
-                        id ->
-                            new ReadWarmup.Port(
-                                server.port(),
-                                () -> vertx.undeploy(id).andThen(closed -> results.close()))));
+        .executeBlocking(() ->
+            new GrpcServerVerticle(
+                new GrpcOptions("127.0.0.1", freePort(), 0), own, guard.get(), http.unmetered(web)))
+        .compose(server ->
+            vertx
+                .deployVerticle(server)
+                .map(id ->
+                    new ReadWarmup.Port(
+                        server.port(),
+                        () -> vertx.undeploy(id).andThen(closed -> results.close()))));
   }
 
   /** Not port 0, which Vert.x would share with a public port that is configured as 0. */

@@ -30,12 +30,11 @@ public final class Calms {
       return List.of();
     }
     return columns.stream()
-        .filter(
-            other ->
-                other.variable().equals(speedOf(direction.variable()))
-                    && other.kind() != ValueKind.TEXT
-                    && other.level().equals(direction.level())
-                    && other.sensor() == direction.sensor())
+        .filter(other ->
+            other.variable().equals(speedOf(direction.variable()))
+                && other.kind() != ValueKind.TEXT
+                && other.level().equals(direction.level())
+                && other.sensor() == direction.sensor())
         .sorted(
             Comparator.comparingInt(
                 other -> Math.abs(other.intervalSeconds() - direction.intervalSeconds())))

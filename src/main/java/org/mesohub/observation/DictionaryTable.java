@@ -61,11 +61,10 @@ final class DictionaryTable {
       names.forEach((name, named) -> byLowerCase.putIfAbsent(name.toLowerCase(Locale.ROOT), named));
     }
     names(MESOWEST)
-        .forEach(
-            (name, named) -> {
-              mesowestLabels.put(named.column(), name);
-              mesowestColumns.put(name, named.column());
-            });
+        .forEach((name, named) -> {
+          mesowestLabels.put(named.column(), name);
+          mesowestColumns.put(name, named.column());
+        });
     mesowest =
         MESOWEST_ORDER.stream()
             .map(name -> Objects.requireNonNull(mesowestColumns.get(name)))

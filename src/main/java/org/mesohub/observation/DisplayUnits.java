@@ -55,11 +55,10 @@ public record DisplayUnits(UnitSystem system, String speedUnit, boolean hasInche
             "lwe_precipitation_rate",
             "surface_air_pressure")
         .flatMap(id -> VariableDictionary.variable(id).stream())
-        .filter(
-            like ->
-                NAMES.stream()
-                    .flatMap(name -> parse(name).stream())
-                    .anyMatch(choice -> choice.unit(like).equals(own.unit())))
+        .filter(like ->
+            NAMES.stream()
+                .flatMap(name -> parse(name).stream())
+                .anyMatch(choice -> choice.unit(like).equals(own.unit())))
         .map(this::unit)
         .findFirst()
         .orElse(own.unit());

@@ -115,11 +115,10 @@ public record LoggedStatistic(String stem, Kind kind, String variable, @Nullable
     return Stream.of("Cel", "%", "m/s", "hPa")
         .map(unit -> asExtreme(Column.decimal(name, text.intervalSeconds(), unit)))
         .filter(column -> !column.variable().equals(name))
-        .map(
-            column ->
-                column.variable().equals("wind_speed_maximum")
-                    ? column.withVariable("wind_speed_of_gust")
-                    : column)
+        .map(column ->
+            column.variable().equals("wind_speed_maximum")
+                ? column.withVariable("wind_speed_of_gust")
+                : column)
         .findFirst()
         .orElse(null);
   }

@@ -139,11 +139,10 @@ public final class Units {
 
   private static String known(String name) {
     return code(name)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "Unknown unit '%s'; use a UCUM code such as Cel, [degF], [kn_i], mbar"
-                        .formatted(name)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "Unknown unit '%s'; use a UCUM code such as Cel, [degF], [kn_i], mbar"
+                    .formatted(name)));
   }
 
   private static Unit get(String code) {

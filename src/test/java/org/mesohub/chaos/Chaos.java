@@ -175,20 +175,18 @@ final class Chaos {
     Map<String, List<Scenario>> byMissing =
         wanted.stream()
             .collect(
-                Collectors.groupingBy(
-                    scenario ->
-                        scenario.missing(
-                            count,
-                            option("netns", "0").equals("1"),
-                            !option("disk", "").isEmpty(),
-                            System.getProperty("user.name").equals("root"),
-                            Set.of(option("programs", "").split(" ")))));
-    byMissing.forEach(
-        (missing, left) -> {
-          if (!missing.isEmpty()) {
-            say("left out, as they need " + missing + ": " + left);
-          }
-        });
+                Collectors.groupingBy(scenario ->
+                    scenario.missing(
+                        count,
+                        option("netns", "0").equals("1"),
+                        !option("disk", "").isEmpty(),
+                        System.getProperty("user.name").equals("root"),
+                        Set.of(option("programs", "").split(" ")))));
+    byMissing.forEach((missing, left) -> {
+      if (!missing.isEmpty()) {
+        say("left out, as they need " + missing + ": " + left);
+      }
+    });
     return byMissing.getOrDefault("", List.of());
   }
 

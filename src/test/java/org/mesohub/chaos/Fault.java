@@ -76,19 +76,18 @@ record Fault(
         "seconds from the begin of the fault to the next put that was sent later and acknowledged;"
             + " the longest time without an acknowledgement; from its end until all was well\n");
     text.append(row("fault", "times", "p50", "p99", "max", "pause p50", "max", "well p50", "max"));
-    gaps.forEach(
-        (scenario, seconds) ->
-            text.append(
-                row(
-                    scenario.name(),
-                    seconds.size(),
-                    at(seconds, 0.5),
-                    at(seconds, 0.99),
-                    at(seconds, 1),
-                    at(pauses.get(scenario), 0.5),
-                    at(pauses.get(scenario), 1),
-                    at(recoveries.get(scenario), 0.5),
-                    at(recoveries.get(scenario), 1))));
+    gaps.forEach((scenario, seconds) ->
+        text.append(
+            row(
+                scenario.name(),
+                seconds.size(),
+                at(seconds, 0.5),
+                at(seconds, 0.99),
+                at(seconds, 1),
+                at(pauses.get(scenario), 0.5),
+                at(pauses.get(scenario), 1),
+                at(recoveries.get(scenario), 0.5),
+                at(recoveries.get(scenario), 1))));
     return text.toString();
   }
 

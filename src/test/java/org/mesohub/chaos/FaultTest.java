@@ -95,19 +95,18 @@ final class FaultTest {
   /** Puts that took a tenth of a second each. */
   private static List<Op> history(long... acknowledgedSeconds) {
     return LongStream.of(acknowledgedSeconds)
-        .<Op>mapToObj(
-            end ->
-                new Op.Put(
-                    "w",
-                    "t" + end,
-                    end * SECOND - SECOND / 10,
-                    end * SECOND - SECOND / 10,
-                    end * SECOND,
-                    Op.Outcome.OK,
-                    end,
-                    end,
-                    List.of("K1"),
-                    ""))
+        .<Op>mapToObj(end ->
+            new Op.Put(
+                "w",
+                "t" + end,
+                end * SECOND - SECOND / 10,
+                end * SECOND - SECOND / 10,
+                end * SECOND,
+                Op.Outcome.OK,
+                end,
+                end,
+                List.of("K1"),
+                ""))
         .toList();
   }
 }

@@ -149,10 +149,9 @@ class HistoryCheckerTest {
     assertRules(
         List.of(put("a", 1, 2, OK, 1, 11, "K"), put("a", 3, 4, OK, 2, 11, "K")), Rule.TWO_ANSWERS);
     assertRules(List.of(put("a", 1, 2, OK, 0, 11, "K")), Rule.TWO_ANSWERS);
-    assertThatThrownBy(
-            () ->
-                HistoryChecker.check(
-                    List.of(put("a", 1, 2, OK, 1, 11, "K"), put("b", 3, 4, OK, 2, 11, "K"))))
+    assertThatThrownBy(() ->
+            HistoryChecker.check(
+                List.of(put("a", 1, 2, OK, 1, 11, "K"), put("b", 3, 4, OK, 2, 11, "K"))))
         .isInstanceOf(IllegalArgumentException.class);
   }
 

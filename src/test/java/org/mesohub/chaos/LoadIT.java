@@ -53,11 +53,10 @@ class LoadIT {
   @Test
   void a_killed_node_loses_nothing() throws Exception {
     Verdict verdict =
-        judged(
-            () -> {
-              kill();
-              startNode();
-            });
+        judged(() -> {
+          kill();
+          startNode();
+        });
     assertThat(verdict.violations()).isEmpty();
     assertThat(verdict.acknowledged()).isGreaterThanOrEqualTo(2 * PUTS);
     assertThat(verdict.reads()).isPositive();
@@ -67,12 +66,11 @@ class LoadIT {
   @Tag("slow")
   void a_node_that_wakes_up_in_the_past_is_found_out() throws Exception {
     Verdict verdict =
-        judged(
-            () -> {
-              kill();
-              delete(folder.resolve("data"));
-              startNode();
-            });
+        judged(() -> {
+          kill();
+          delete(folder.resolve("data"));
+          startNode();
+        });
     assertThat(verdict.counts()).containsKeys(Violation.Rule.LOST, Violation.Rule.OUT_OF_ORDER);
   }
 

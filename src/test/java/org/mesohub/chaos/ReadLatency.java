@@ -40,13 +40,12 @@ final class ReadLatency {
     this.late = all.stream().filter(ReadLatency::isLate).count();
     this.quarters =
         IntStream.range(0, QUARTERS)
-            .mapToObj(
-                quarter ->
-                    all.stream()
-                        .filter(read -> (read.beginNanos() - first) * QUARTERS / span == quarter)
-                        .mapToLong(ReadLatency::millis)
-                        .sorted()
-                        .toArray())
+            .mapToObj(quarter ->
+                all.stream()
+                    .filter(read -> (read.beginNanos() - first) * QUARTERS / span == quarter)
+                    .mapToLong(ReadLatency::millis)
+                    .sorted()
+                    .toArray())
             .toList();
   }
 

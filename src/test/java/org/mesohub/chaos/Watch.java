@@ -161,33 +161,31 @@ final class Watch implements AutoCloseable {
   String text() {
     var text = new StringBuilder();
     new TreeMap<>(last)
-        .forEach(
-            (at, answer) -> {
-              var status = answer.said.status();
-              text.append(answer.said.member().id())
-                  .append(
-                      status == null
-                          ? ": " + answer.said.problem()
-                          : ": %s term %d leader %s applied %d"
-                              .formatted(
-                                  status.getRole(),
-                                  status.getTerm(),
-                                  status.getLeader(),
-                                  status.getAppliedIndex()))
-                  .append("; ");
-            });
+        .forEach((at, answer) -> {
+          var status = answer.said.status();
+          text.append(answer.said.member().id())
+              .append(
+                  status == null
+                      ? ": " + answer.said.problem()
+                      : ": %s term %d leader %s applied %d"
+                          .formatted(
+                              status.getRole(),
+                              status.getTerm(),
+                              status.getLeader(),
+                              status.getAppliedIndex()))
+              .append("; ");
+        });
     return text.toString();
   }
 
   /** Terms in which more than one node said to lead. */
   Map<Long, Set<String>> shared() {
     var shared = new TreeMap<Long, Set<String>>();
-    leaders.forEach(
-        (term, ids) -> {
-          if (ids.size() > 1) {
-            shared.put(term, new TreeSet<>(ids));
-          }
-        });
+    leaders.forEach((term, ids) -> {
+      if (ids.size() > 1) {
+        shared.put(term, new TreeSet<>(ids));
+      }
+    });
     return shared;
   }
 

@@ -109,34 +109,32 @@ public final class FakeNode implements AutoCloseable {
       authorizations.add(String.valueOf(request.headers().get("authorization")));
       var bytes = new ArrayList<ByteString>();
       var ofReceipt = new AtomicBoolean();
-      in.handler(
-          part -> {
-            if (part.hasHeader()) {
-              ofReceipt.set(part.getHeader().getSource().equals("mesohub-receipt"));
-              if (!ofReceipt.get()) {
-                headers.add(part.getHeader());
-              }
-            } else {
-              bytes.add(part.getData());
-            }
-          });
+      in.handler(part -> {
+        if (part.hasHeader()) {
+          ofReceipt.set(part.getHeader().getSource().equals("mesohub-receipt"));
+          if (!ofReceipt.get()) {
+            headers.add(part.getHeader());
+          }
+        } else {
+          bytes.add(part.getData());
+        }
+      });
       in.exceptionHandler(e -> {});
-      in.endHandler(
-          end -> {
-            if (ofReceipt.get()) {
-              out.succeed(PutResponse.newBuilder().setReplayed(true).build());
-              return;
-            }
-            received = ByteString.copyFrom(bytes);
-            java.util.Optional<GrpcStatus> failure = putFailures.poll();
-            if (failure == null) {
-              out.succeed(putAnswer);
-            } else if (failure.isEmpty()) {
-              request.connection().close();
-            } else {
-              out.fail(new StatusException(failure.get(), said));
-            }
-          });
+      in.endHandler(end -> {
+        if (ofReceipt.get()) {
+          out.succeed(PutResponse.newBuilder().setReplayed(true).build());
+          return;
+        }
+        received = ByteString.copyFrom(bytes);
+        java.util.Optional<GrpcStatus> failure = putFailures.poll();
+        if (failure == null) {
+          out.succeed(putAnswer);
+        } else if (failure.isEmpty()) {
+          request.connection().close();
+        } else {
+          out.fail(new StatusException(failure.get(), said));
+        }
+      });
     }
 
     @Override

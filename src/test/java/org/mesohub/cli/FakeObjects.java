@@ -27,17 +27,16 @@ public final class FakeObjects extends ObjectServiceService {
     var id = new String[1];
     var bytes = new ByteString[] {ByteString.EMPTY};
     in.exceptionHandler(gone -> {});
-    in.handler(
-        part -> {
-          if (part.hasHeader()) {
-            id[0] = part.getHeader().getId();
-            out.write(PutObjectResponse.getDefaultInstance());
-          } else if (part.hasData()) {
-            bytes[0] = bytes[0].concat(part.getData());
-          } else {
-            commit(id[0], bytes[0], out);
-          }
-        });
+    in.handler(part -> {
+      if (part.hasHeader()) {
+        id[0] = part.getHeader().getId();
+        out.write(PutObjectResponse.getDefaultInstance());
+      } else if (part.hasData()) {
+        bytes[0] = bytes[0].concat(part.getData());
+      } else {
+        commit(id[0], bytes[0], out);
+      }
+    });
   }
 
   private void commit(String id, ByteString bytes, WriteStream<PutObjectResponse> out) {

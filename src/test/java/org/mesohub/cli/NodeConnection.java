@@ -123,15 +123,14 @@ public final class NodeConnection implements AutoCloseable {
     var messages = new ArrayList<R>();
     response.handler(messages::add);
     response.exceptionHandler(e -> done.tryFail(client.lost(e)));
-    response.endHandler(
-        end -> {
-          CallException failure = client.failure(response);
-          if (failure == null) {
-            done.tryComplete(messages);
-          } else {
-            done.tryFail(failure);
-          }
-        });
+    response.endHandler(end -> {
+      CallException failure = client.failure(response);
+      if (failure == null) {
+        done.tryComplete(messages);
+      } else {
+        done.tryFail(failure);
+      }
+    });
     return done.future();
   }
 

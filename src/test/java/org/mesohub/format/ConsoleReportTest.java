@@ -53,11 +53,10 @@ class ConsoleReportTest {
   void names_become_columns(String query, String expected) {
     assertThat(
             read(query).row().columns().stream()
-                .map(
-                    cells ->
-                        ColumnNames.describe(cells.column())
-                            + "="
-                            + (cells.isPresent(0) ? Collected.cell(cells, 0) : "-"))
+                .map(cells ->
+                    ColumnNames.describe(cells.column())
+                        + "="
+                        + (cells.isPresent(0) ? Collected.cell(cells, 0) : "-"))
                 .collect(Collectors.joining(" ")))
         .isEqualTo(expected);
   }

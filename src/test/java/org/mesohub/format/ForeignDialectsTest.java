@@ -21,14 +21,16 @@ class ForeignDialectsTest {
       "latitude" : "37.52" , "longitude" : "-110.73" , "elevation" : "1128.00" , \
       "temperature" : "57.10" , "SKNT" : "2.5" , "DRCT" : "180" , "GUST" : "7.1" , \
       "PMSL" : "-9999.00" , "altitude" : "29.88" , "DWPF" : "28.40" , "RELH" : "33.3" , \
-      "WTHR" : "1" , "P24I" : "0.01"}""";
+      "WTHR" : "1" , "P24I" : "0.01"}\
+      """;
 
   private static final String PYTHON =
       """
       {u'STN': u'BULLF', u'timestamp': u'2018-03-16 21:45:00', u'MNET': u'8.00', \
       u'_id': ObjectId('5ad2'), u'SLON': -110.73, u'SLAT': u'37.52', u'SELV': u'1128.00', \
       u'TMPF': u'57.10', u'SKNT': 2.5, u'DRCT': 180L, u'GUST': u'7.1', u'PMSL': -9999.0, \
-      u'ALTI': u'29.88', u'DWPF': u'28.40', u'RELH': u'33.3', u'WTHR': 1, u'P24I': u'0.01\\n'}""";
+      u'ALTI': u'29.88', u'DWPF': u'28.40', u'RELH': u'33.3', u'WTHR': 1, u'P24I': u'0.01\\n'}\
+      """;
 
   private static final String TIME = "Fri Mar 16 21:45:00 UTC 2018";
   private static final String TABS =

@@ -13,16 +13,16 @@ class RainFlagsTest {
       delimiter = '|',
       textBlock =
           """
-    station,time,rain_mm,rain_mm_flag;A,TIME,2.0,G | passed:G
-    station,time,rain_mm,rain_mm_flag;A,TIME,2.0,X | passed:X
-    station,time,rain_mm,rain_mm_flag;A,TIME,2.0,E | E
-    network,station,time,rain_mm,rain_qc;n,A,TIME,2.0,V | passed:V
-    network,station,time,precipitation_mm,precipitation_qc;n,A,TIME,2.0,V | passed:V
-    {"station":"A","time":"TIME","rain_mm":2.0,"rain_mm_flag":"G"} | passed:G
-    network,station,time,AMOUNT[mm],AMOUNT_qc[]!text;n,A,TIME,2.0,V | V
-    network,station,time,precipitation (mm),precipitation flags;n,A,TIME,2.0,V | V
-    station,time,AMOUNT (mm),AMOUNT_qc;A,TIME,2.0,V | V
-    """)
+          station,time,rain_mm,rain_mm_flag;A,TIME,2.0,G | passed:G
+          station,time,rain_mm,rain_mm_flag;A,TIME,2.0,X | passed:X
+          station,time,rain_mm,rain_mm_flag;A,TIME,2.0,E | E
+          network,station,time,rain_mm,rain_qc;n,A,TIME,2.0,V | passed:V
+          network,station,time,precipitation_mm,precipitation_qc;n,A,TIME,2.0,V | passed:V
+          {"station":"A","time":"TIME","rain_mm":2.0,"rain_mm_flag":"G"} | passed:G
+          network,station,time,AMOUNT[mm],AMOUNT_qc[]!text;n,A,TIME,2.0,V | V
+          network,station,time,precipitation (mm),precipitation flags;n,A,TIME,2.0,V | V
+          station,time,AMOUNT (mm),AMOUNT_qc;A,TIME,2.0,V | V
+          """)
   void aLetterOfAnotherSourceIsStoredWithItsVerdict(String lines, String stored) {
     String file =
         lines

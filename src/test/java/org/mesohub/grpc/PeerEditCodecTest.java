@@ -33,10 +33,8 @@ class PeerEditCodecTest {
     var stamp = new Stamp("b2", "", 7, 5, "alice", "list.csv");
     List<Edit> edits =
         IntStream.rangeClosed(1, 200)
-            .mapToObj(
-                i ->
-                    new Edit(
-                        STATION, TimeRange.ALL, new Change.Note("x".repeat(8_000)), "", stamp, i))
+            .mapToObj(i ->
+                new Edit(STATION, TimeRange.ALL, new Change.Note("x".repeat(8_000)), "", stamp, i))
             .toList();
 
     List<PassedRows> messages = PeerEditCodec.messages("sender", edits, Sharing.OPEN);
@@ -45,9 +43,8 @@ class PeerEditCodecTest {
     var arrived = new Stamp("b2", "sender", 0, 5, "", "list.csv");
     assertThat(
             messages.stream()
-                .flatMap(
-                    message ->
-                        PeerEditCodec.read(message.getEdits().getEditsList(), "sender").stream()))
+                .flatMap(message ->
+                    PeerEditCodec.read(message.getEdits().getEditsList(), "sender").stream()))
         .containsExactlyElementsOf(
             edits.stream().map(edit -> edit.stamped(arrived, edit.index())).toList());
   }

@@ -370,15 +370,13 @@ class PortLimitsIT {
   private static Future<String> answer(HttpClientRequest request) {
     return request
         .response()
-        .compose(
-            response ->
-                response
-                    .end()
-                    .map(
-                        ended -> {
-                          String trailer = response.trailers().get("grpc-status");
-                          return trailer != null ? trailer : response.getHeader("grpc-status");
-                        }));
+        .compose(response ->
+            response
+                .end()
+                .map(ended -> {
+                  String trailer = response.trailers().get("grpc-status");
+                  return trailer != null ? trailer : response.getHeader("grpc-status");
+                }));
   }
 
   private static String status(Future<String> status) throws Exception {

@@ -272,10 +272,8 @@ public final class PublicPort implements AutoCloseable {
     return response
         .end()
         .recover(e -> response.status() == null ? Future.failedFuture(e) : Future.succeededFuture())
-        .map(
-            v ->
-                new Outcome<>(
-                    response.status(), message(response), responses, response.trailers()));
+        .map(v ->
+            new Outcome<>(response.status(), message(response), responses, response.trailers()));
   }
 
   /** The client finds it in the header only; after messages it comes in the trailer. */

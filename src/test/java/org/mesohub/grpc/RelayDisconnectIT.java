@@ -56,13 +56,12 @@ class RelayDisconnectIT {
                   .setSoLinger(0)
                   .setHttp2RstFloodMaxRstFramePerWindow(2 * CALLS)
                   .setInitialSettings(new Http2Settings().setMaxConcurrentStreams(CALLS)));
-      leader.requestHandler(
-          request -> {
-            if (answered) {
-              request.response().write("begun");
-            }
-            relayed.add(request);
-          });
+      leader.requestHandler(request -> {
+        if (answered) {
+          request.response().write("begun");
+        }
+        relayed.add(request);
+      });
       leadership.leads(
           FakeLeadership.member(
               "n1", PublicPort.await(leader.listen(0, "127.0.0.1")).actualPort()));

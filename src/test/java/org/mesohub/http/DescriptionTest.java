@@ -64,12 +64,11 @@ class DescriptionTest {
     Set<String> described = new TreeSet<>();
     new JsonObject(Buffer.buffer(text))
         .getJsonObject("paths")
-        .forEach(
-            path -> {
-              if (((JsonObject) path.getValue()).containsKey("get")) {
-                described.add(path.getKey());
-              }
-            });
+        .forEach(path -> {
+          if (((JsonObject) path.getValue()).containsKey("get")) {
+            described.add(path.getKey());
+          }
+        });
 
     assertThat(described).containsAll(exact);
     assertThat(open)
@@ -99,21 +98,20 @@ class DescriptionTest {
           .filteredOn(path -> pattern.endsWith("*") ? endpoint.covers(path) : path.equals(pattern))
           .as(pattern)
           .isNotEmpty()
-          .allSatisfy(
-              path ->
-                  assertThat(
-                          paths
-                              .getJsonObject(path)
-                              .getJsonObject("get")
-                              .getJsonObject("responses")
-                              .fieldNames())
-                      .as(path)
-                      .contains("200", "400", "401", "429", "503")
-                      .matches(
-                          codes ->
-                              codes.contains("304")
-                                  != path.matches("/events|/overview.*|/check.*|/workbook.*"),
-                          "304 unless the response is an endless stream or follows the clock"));
+          .allSatisfy(path ->
+              assertThat(
+                      paths
+                          .getJsonObject(path)
+                          .getJsonObject("get")
+                          .getJsonObject("responses")
+                          .fieldNames())
+                  .as(path)
+                  .contains("200", "400", "401", "429", "503")
+                  .matches(
+                      codes ->
+                          codes.contains("304")
+                              != path.matches("/events|/overview.*|/check.*|/workbook.*"),
+                      "304 unless the response is an endless stream or follows the clock"));
     }
   }
 }

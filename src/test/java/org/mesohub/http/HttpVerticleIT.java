@@ -47,11 +47,10 @@ class HttpVerticleIT {
         await(
             vertx
                 .createHttpServer()
-                .requestHandler(
-                    request -> {
-                      verticle.handle(request);
-                      handled.release();
-                    })
+                .requestHandler(request -> {
+                  verticle.handle(request);
+                  handled.release();
+                })
                 .listen(0, "127.0.0.1"));
   }
 

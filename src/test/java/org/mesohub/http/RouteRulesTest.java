@@ -69,11 +69,10 @@ class RouteRulesTest {
     List<JavaAccess<?>> uses =
         CLASSES.stream()
             .flatMap(type -> type.getAccessesFromSelf().stream())
-            .filter(
-                use ->
-                    members
-                        .matcher(use.getTargetOwner().getSimpleName() + "." + use.getName())
-                        .matches())
+            .filter(use ->
+                members
+                    .matcher(use.getTargetOwner().getSimpleName() + "." + use.getName())
+                    .matches())
             .toList();
     assertThat(uses).as("the rule names members that exist").isNotEmpty();
     assertThat(uses)

@@ -26,16 +26,17 @@ final class CommandsPage {
     Map<String, String> helps = ManualPage.commandHelp();
     Map<String, String> shared = sharedOptions(String.join("", helps.values()));
     return """
-        # Commands
+    # Commands
 
-        This is what `mesohub help --all` and `mesohub help COMMAND` print. [Options that many commands share](#shared-options) are listed once.
-        [The command line](cli.md) explains conventions, conditions and output formats.
+    This is what `mesohub help --all` and `mesohub help COMMAND` print. [Options that many commands share](#shared-options) are listed once.
+    [The command line](cli.md) explains conventions, conditions and output formats.
 
-        %s
-        ## Shared options
+    %s
+    ## Shared options
 
-        %s
-        %s"""
+    %s
+    %s\
+    """
         .formatted(
             block(ManualPage.commandList()),
             block(String.join("", shared.values())),

@@ -13,29 +13,30 @@ final class HeapPage {
 
   static String text() {
     return """
-        # Shares of the heap
+    # Shares of the heap
 
-        Use these shares to find which limit a refused request (413 or 429) has reached, and how much heap (`-Xmx`) would lift it.
-        [Sizing](../operations/sizing.md) helps to choose a heap.
+    Use these shares to find which limit a refused request (413 or 429) has reached, and how much heap (`-Xmx`) would lift it.
+    [Sizing](../operations/sizing.md) helps to choose a heap.
 
-        ## Parts
+    ## Parts
 
-        The parts add up to one heap.
+    The parts add up to one heap.
 
-        %s
-        ## Uses of the pool
+    %s
+    ## Uses of the pool
 
-        Each use has a ceiling of its own, and the pool limits their sum.
+    Each use has a ceiling of its own, and the pool limits their sum.
 
-        %s
-        ## Caches
+    %s
+    ## Caches
 
-        The caches shrink to what those uses leave of the pool.
+    The caches shrink to what those uses leave of the pool.
 
-        %s
-        ## Single items
+    %s
+    ## Single items
 
-        %s"""
+    %s\
+    """
         .formatted(table(Kind.PART), table(Kind.POOLED), table(Kind.CACHE), table(Kind.LIMIT));
   }
 
@@ -44,12 +45,11 @@ final class HeapPage {
         "use, share, MiB for each GiB, note",
         Stream.of(HeapPlan.values())
             .filter(use -> use.kind == kind)
-            .map(
-                use ->
-                    List.of(
-                        use.label,
-                        use.numerator + "/" + use.denominator,
-                        String.valueOf(use.of(GIB) >> 20),
-                        use.note)));
+            .map(use ->
+                List.of(
+                    use.label,
+                    use.numerator + "/" + use.denominator,
+                    String.valueOf(use.of(GIB) >> 20),
+                    use.note)));
   }
 }

@@ -43,19 +43,20 @@ final class MetricsPage {
       metrics.put(name, metric(name, typeAndLabels, cells[1]));
     }
     return """
-        # Metrics and Prometheus alerts
+    # Metrics and Prometheus alerts
 
-        `/metrics` serves these metrics, and Micrometer's standard `jvm_*`, `process_*` and `system_*` ones. A histogram or summary also has a gauge
-        `NAME_max` with its recent maximum. [Monitoring](../operations/monitoring.md) shows how to set up Prometheus.
+    `/metrics` serves these metrics, and Micrometer's standard `jvm_*`, `process_*` and `system_*` ones. A histogram or summary also has a gauge
+    `NAME_max` with its recent maximum. [Monitoring](../operations/monitoring.md) shows how to set up Prometheus.
 
-        ## Metrics
+    ## Metrics
 
-        %s
-        ## Prometheus alerts
+    %s
+    ## Prometheus alerts
 
-        [alerts.yml](../../deploy/monitoring/alerts.yml) has the expressions. An alert fires when its condition has held for the time given here.
+    [alerts.yml](../../deploy/monitoring/alerts.yml) has the expressions. An alert fires when its condition has held for the time given here.
 
-        %s"""
+    %s\
+    """
         .formatted(
             Markdown.table("metric, type, labels, description", metrics.values().stream()),
             alerts());

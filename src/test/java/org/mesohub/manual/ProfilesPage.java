@@ -20,18 +20,19 @@ final class ProfilesPage {
   static String text() throws IOException {
     Map<String, String> links = links();
     return """
-        # Formats and profiles
+    # Formats and profiles
 
-        `mesohub put` recognizes these formats, and `--format NAME` selects one. `mesohub formats` also lists a node's own profiles.
+    `mesohub put` recognizes these formats, and `--format NAME` selects one. `mesohub formats` also lists a node's own profiles.
 
-        ## Built-in readers
+    ## Built-in readers
 
-        %s
-        ## Profiles
+    %s
+    ## Profiles
 
-        A profile is a named [mapping](../formats/mappings.md). Its file has the columns and units that it reads, and the provider's details.
+    A profile is a named [mapping](../formats/mappings.md). Its file has the columns and units that it reads, and the provider's details.
 
-        %s"""
+    %s\
+    """
         .formatted(
             Markdown.table(
                 "name, description",
@@ -41,12 +42,11 @@ final class ProfilesPage {
                 "name, description, file",
                 new TreeMap<>(Profiles.SHIPPED.descriptions())
                     .entrySet().stream()
-                        .map(
-                            one ->
-                                List.of(
-                                    Markdown.code(one.getKey()),
-                                    one.getValue().replace("*", "\\*"),
-                                    links.get(one.getKey())))));
+                        .map(one ->
+                            List.of(
+                                Markdown.code(one.getKey()),
+                                one.getValue().replace("*", "\\*"),
+                                links.get(one.getKey())))));
   }
 
   /** By the name of a profile, a link to its file. */

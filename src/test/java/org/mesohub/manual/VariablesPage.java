@@ -32,32 +32,33 @@ final class VariablesPage {
 
   static String text() {
     return """
-        # Variables
+    # Variables
 
-        Look up the name of a quantity or a unit here, for `--var`, conditions, mappings and headings. Most names are those of the Climate and
-        Forecast (CF) conventions. A source's quality flags are the text variable `NAME_qc`, and any other column of a file keeps its own name.
+    Look up the name of a quantity or a unit here, for `--var`, conditions, mappings and headings. Most names are those of the Climate and
+    Forecast (CF) conventions. A source's quality flags are the text variable `NAME_qc`, and any other column of a file keeps its own name.
 
-        ## Common names
+    ## Common names
 
-        %s
-        ## Dictionary
+    %s
+    ## Dictionary
 
-        The columns `dictionary`, `metric` and `english` have the unit in each system of `--units`. The valid range is in the dictionary's unit.
+    The columns `dictionary`, `metric` and `english` have the unit in each system of `--units`. The valid range is in the dictionary's unit.
 
-        %s
-        ## Names of data sources
+    %s
+    ## Names of data sources
 
-        These names of MesoWest, Synoptic, MADIS, the Oklahoma Mesonet and IEM imply the unit, period and level beside them.
+    These names of MesoWest, Synoptic, MADIS, the Oklahoma Mesonet and IEM imply the unit, period and level beside them.
 
-        %s
-        ## Derived variables
+    %s
+    ## Derived variables
 
-        `--derive` computes these where they were not observed. [Statistics](statistics.md) has the methods.
+    `--derive` computes these where they were not observed. [Statistics](statistics.md) has the methods.
 
-        %s
-        ## Units
+    %s
+    ## Units
 
-        %s"""
+    %s\
+    """
         .formatted(commonNames(), dictionary(), sourceNames(), derived(), units());
   }
 
@@ -75,18 +76,17 @@ final class VariablesPage {
     return table(
         "variable, label, dictionary, metric, english, valid range, note",
         VariableDictionary.variables().stream()
-            .map(
-                variable ->
-                    List.of(
-                        code(variable.id()),
-                        Wording.title(variable.id()),
-                        variable.kind() == ValueKind.TEXT
-                            ? "text"
-                            : unit(variable, UnitSystem.DICTIONARY),
-                        unit(variable, UnitSystem.METRIC),
-                        unit(variable, UnitSystem.ENGLISH),
-                        range(variable),
-                        note(variable))));
+            .map(variable ->
+                List.of(
+                    code(variable.id()),
+                    Wording.title(variable.id()),
+                    variable.kind() == ValueKind.TEXT
+                        ? "text"
+                        : unit(variable, UnitSystem.DICTIONARY),
+                    unit(variable, UnitSystem.METRIC),
+                    unit(variable, UnitSystem.ENGLISH),
+                    range(variable),
+                    note(variable))));
   }
 
   private static String unit(Variable variable, UnitSystem system) {
@@ -123,13 +123,10 @@ final class VariablesPage {
         VariableDictionary.variables().stream()
             .map(Variable::id)
             .filter(names::containsKey)
-            .map(
-                id ->
-                    List.of(
-                        code(id),
-                        names.get(id).stream()
-                            .map(VariablesPage::implying)
-                            .collect(joining(", ")))));
+            .map(id ->
+                List.of(
+                    code(id),
+                    names.get(id).stream().map(VariablesPage::implying).collect(joining(", ")))));
   }
 
   private static Column column(String name) {
@@ -147,18 +144,15 @@ final class VariablesPage {
     return table(
         "variable, label, unit, possible inputs",
         Stream.of(Derived.values())
-            .map(
-                one ->
-                    List.of(
-                        code(one.variable()),
-                        Wording.title(one.variable()),
-                        one.column().unit().isEmpty()
-                            ? "text"
-                            : Wording.symbol(one.column().unit()),
-                        one.inputVariables().stream()
-                            .filter(input -> !input.equals(one.variable()))
-                            .map(Wording::label)
-                            .collect(joining(", ")))));
+            .map(one ->
+                List.of(
+                    code(one.variable()),
+                    Wording.title(one.variable()),
+                    one.column().unit().isEmpty() ? "text" : Wording.symbol(one.column().unit()),
+                    one.inputVariables().stream()
+                        .filter(input -> !input.equals(one.variable()))
+                        .map(Wording::label)
+                        .collect(joining(", ")))));
   }
 
   private static String units() {

@@ -55,27 +55,26 @@ class CertificateRotationIT {
   private NodeConfig config(int node) throws ConfigException {
     List<String> members =
         IntStream.range(0, MEMBERS)
-            .mapToObj(
-                n ->
-                    "{id: n%d, number: %d, host: 127.0.0.1, public: '127.0.0.1:%d', discoveryPort: %d, busPort: %d, internalPort: %d}"
-                        .formatted(
-                            n,
-                            n,
-                            ports.get(4 * n),
-                            ports.get(4 * n + 1),
-                            ports.get(4 * n + 2),
-                            ports.get(4 * n + 3)))
+            .mapToObj(n ->
+                "{id: n%d, number: %d, host: 127.0.0.1, public: '127.0.0.1:%d', discoveryPort: %d, busPort: %d, internalPort: %d}"
+                    .formatted(
+                        n,
+                        n,
+                        ports.get(4 * n),
+                        ports.get(4 * n + 1),
+                        ports.get(4 * n + 2),
+                        ports.get(4 * n + 3)))
             .toList();
     return ConfigFile.parse(
         "test",
         """
-   node: {id: n%d, number: %d}
-   data: %s
-   listen: 127.0.0.1:%d
-   cluster: {id: rotation, members: %s}
-   tls: {certificate: node.pem, key: key.pem, authority: ca.pem, public: {certificate: node.pem, key: key.pem}}
-   security: {tokens: [{principal: feed, token: feed-token, rights: [read, put], networks: [a]}]}
-   """
+        node: {id: n%d, number: %d}
+        data: %s
+        listen: 127.0.0.1:%d
+        cluster: {id: rotation, members: %s}
+        tls: {certificate: node.pem, key: key.pem, authority: ca.pem, public: {certificate: node.pem, key: key.pem}}
+        security: {tokens: [{principal: feed, token: feed-token, rights: [read, put], networks: [a]}]}
+        """
             .formatted(node, node, folder.resolve("n" + node), ports.get(4 * node), members),
         folder);
   }

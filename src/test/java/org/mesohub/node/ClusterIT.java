@@ -91,11 +91,10 @@ class ClusterIT {
   /** The node that leads now; an assertion fails if none does. */
   private NodeFixture leading() {
     return running.stream()
-        .filter(
-            node -> {
-              StatusResponse status = node.status();
-              return status.getNode().equals(status.getLeader());
-            })
+        .filter(node -> {
+          StatusResponse status = node.status();
+          return status.getNode().equals(status.getLeader());
+        })
         .findFirst()
         .orElseThrow(AssertionError::new);
   }

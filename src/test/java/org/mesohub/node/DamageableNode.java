@@ -82,11 +82,10 @@ public final class DamageableNode implements AutoCloseable {
 
   /** Puts a file and compacts, so that its rows are in the store and not in the catalogue. */
   public Set<ChunkId> putStored(byte[] file) {
-    return addedBy(
-        () -> {
-          node.put(file);
-          node.compact();
-        });
+    return addedBy(() -> {
+      node.put(file);
+      node.compact();
+    });
   }
 
   public ChunkId largest(Set<ChunkId> ids) {

@@ -131,10 +131,9 @@ public final class EditOracle {
 
   private Stream<Made> covering(String at, Key key) {
     return inForce.stream()
-        .filter(
-            made ->
-                made.cluster.equals(at)
-                    || made.cluster.equals(owners.getOrDefault(key.network(), made.cluster)))
+        .filter(made ->
+            made.cluster.equals(at)
+                || made.cluster.equals(owners.getOrDefault(key.network(), made.cluster)))
         .filter(made -> wasMadeFor(made, key))
         .filter(made -> made.edit.network.equals(key.network()))
         .filter(made -> made.edit.from <= key.time() && key.time() < made.edit.to);

@@ -53,14 +53,13 @@ class FailedBodyIT {
       Router router = Router.router(vertx);
       router
           .get()
-          .handler(
-              rc -> {
-                var exchange = new Exchange(web, rc, Params::parse, ErrorFormat.TEXT);
-                Supplier<Future<Content>> route =
-                    () -> Content.of(reads(exchange.context()), (reads, encoder) -> body.get());
-                exchange.admit(
-                    Duration.ZERO, () -> exchange.respond().serve(mediaType, "", null, route));
-              });
+          .handler(rc -> {
+            var exchange = new Exchange(web, rc, Params::parse, ErrorFormat.TEXT);
+            Supplier<Future<Content>> route =
+                () -> Content.of(reads(exchange.context()), (reads, encoder) -> body.get());
+            exchange.admit(
+                Duration.ZERO, () -> exchange.respond().serve(mediaType, "", null, route));
+          });
       int port =
           await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
               .actualPort();

@@ -93,12 +93,11 @@ public final class Federation implements AutoCloseable {
                         List.of(DaysRequest.getDefaultInstance())));
             assertThat(peers(name))
                 .filteredOn(peer -> nodes.containsKey(peer.getCluster()))
-                .allMatch(
-                    peer ->
-                        peer.getCurrent()
-                            && !peer.getPaused()
-                            && peer.getVersion() == commits.get(peer.getCluster())
-                            && peer.getPush().getBehind() + peer.getPull().getBehind() == 0);
+                .allMatch(peer ->
+                    peer.getCurrent()
+                        && !peer.getPaused()
+                        && peer.getVersion() == commits.get(peer.getCluster())
+                        && peer.getPush().getBehind() + peer.getPull().getBehind() == 0);
           }
           return assertThat(commits()).isEqualTo(commits);
         });

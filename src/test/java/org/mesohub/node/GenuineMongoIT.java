@@ -102,16 +102,15 @@ class GenuineMongoIT {
   }
 
   private static void check(NodeFixture node, Map<String, Future<PutResponse>> puts) {
-    puts.forEach(
-        (station, put) -> {
-          var selection = Selection.newBuilder().addStations(station);
-          long stored = node.count(QueryRequest.newBuilder().setSelection(selection));
-          if (put.succeeded()) {
-            assertThat(stored).as("acknowledged %s", station).isEqualTo(ROWS);
-          } else {
-            assertThat(stored).as(station).isIn(0L, (long) ROWS);
-          }
-        });
+    puts.forEach((station, put) -> {
+      var selection = Selection.newBuilder().addStations(station);
+      long stored = node.count(QueryRequest.newBuilder().setSelection(selection));
+      if (put.succeeded()) {
+        assertThat(stored).as("acknowledged %s", station).isEqualTo(ROWS);
+      } else {
+        assertThat(stored).as(station).isIn(0L, (long) ROWS);
+      }
+    });
   }
 
   private static byte[] file(String station) {

@@ -111,11 +111,9 @@ public record InterfaceReads(NodeFixture node) {
 
   private static List<String> texts(List<Row> rows) {
     return rows.stream()
-        .map(
-            row ->
-                "%s/%s@%d%s"
-                    .formatted(
-                        row.key().network(), row.key().station(), row.key().time(), row.cells()))
+        .map(row ->
+            "%s/%s@%d%s"
+                .formatted(row.key().network(), row.key().station(), row.key().time(), row.cells()))
         .toList();
   }
 
@@ -145,10 +143,9 @@ public record InterfaceReads(NodeFixture node) {
 
   private static String failures(Stream<PeerOutcome> outcomes) {
     return outcomes
-        .filter(
-            peer ->
-                peer.getState() != PeerOutcome.State.OK
-                    && peer.getState() != PeerOutcome.State.DUPLICATE)
+        .filter(peer ->
+            peer.getState() != PeerOutcome.State.OK
+                && peer.getState() != PeerOutcome.State.DUPLICATE)
         .map(Object::toString)
         .collect(Collectors.joining());
   }

@@ -317,14 +317,13 @@ class JoinIT {
     try (var log = new CapturedLog();
         NodeJoin join = NodeJoin.of(source("b", "cluster: {bind: 127.0.0.2}"), invitation)) {
       var attempt =
-          joining.submit(
-              () ->
-                  join.run(
-                      "127.0.0.4",
-                      supervisor -> {
-                        unreachable.set(supervisor);
-                        return supervisor.start();
-                      }));
+          joining.submit(() ->
+              join.run(
+                  "127.0.0.4",
+                  supervisor -> {
+                    unreachable.set(supervisor);
+                    return supervisor.start();
+                  }));
       eventually(
           "the obstacle",
           () -> assertThat(log.text()).containsPattern("the join keeps trying: .*127.0.0.4"));
@@ -358,14 +357,14 @@ class JoinIT {
     return source(
         "a",
         """
-    listen: 127.0.0.1:%d
-    security:
-      anonymous: [read]
-      tokens:
-        - {principal: ops, token: %s, rights: [read, put, admin]}
-        - {principal: guest, tokenFile: guest.token, rights: [read]}
-    federation: {policies: {%s: private}}
-    """
+        listen: 127.0.0.1:%d
+        security:
+          anonymous: [read]
+          tokens:
+            - {principal: ops, token: %s, rights: [read, put, admin]}
+            - {principal: guest, tokenFile: guest.token, rights: [read]}
+        federation: {policies: {%s: private}}
+        """
             .formatted(port, OPS, closed));
   }
 

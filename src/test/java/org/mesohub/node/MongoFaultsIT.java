@@ -174,10 +174,8 @@ class MongoFaultsIT {
     var random = new Random(put);
     long day = MIDNIGHT + TimeUnit.DAYS.toMicros(put);
     return IntStream.range(0, ROWS)
-        .mapToObj(
-            i ->
-                new Row(
-                    new Key("1", "S" + put, day + i * 60_000_000L), Map.of("TMPF", value(random))))
+        .mapToObj(i ->
+            new Row(new Key("1", "S" + put, day + i * 60_000_000L), Map.of("TMPF", value(random))))
         .toList();
   }
 

@@ -122,10 +122,8 @@ class MqttIT {
                 "a subscriber",
                 () ->
                     nodes.stream()
-                        .filter(
-                            node ->
-                                node.freshMetrics()
-                                    .matches("(?s).*\nmesohub_mqtt_connected\\S+ 1.*"))
+                        .filter(node ->
+                            node.freshMetrics().matches("(?s).*\nmesohub_mqtt_connected\\S+ 1.*"))
                         .findFirst()
                         .orElseThrow(AssertionError::new));
         broker.publish("wx/A", untimed(1_000));

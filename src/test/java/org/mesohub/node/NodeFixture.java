@@ -262,21 +262,18 @@ public final class NodeFixture implements AutoCloseable {
       List<Member> members, Function<Member, NodeFixture> node) {
     List<CompletableFuture<NodeFixture>> starting =
         members.stream()
-            .map(
-                member ->
-                    CompletableFuture.supplyAsync(
-                        () -> node.apply(member), work -> new Thread(work).start()))
+            .map(member ->
+                CompletableFuture.supplyAsync(
+                    () -> node.apply(member), work -> new Thread(work).start()))
             .toList();
     // Reports the first failure: the others would time out waiting for that member, and hide it.
     var all = CompletableFuture.allOf(starting.toArray(CompletableFuture<?>[]::new));
-    starting.forEach(
-        one ->
-            one.whenComplete(
-                (started, failure) -> {
-                  if (failure != null) {
-                    all.completeExceptionally(failure);
-                  }
-                }));
+    starting.forEach(one ->
+        one.whenComplete((started, failure) -> {
+          if (failure != null) {
+            all.completeExceptionally(failure);
+          }
+        }));
     all.join();
     return starting.stream().map(CompletableFuture::join).toList();
   }
@@ -285,9 +282,8 @@ public final class NodeFixture implements AutoCloseable {
   public static void closeAll(Collection<NodeFixture> nodes) {
     CompletableFuture.allOf(
             nodes.stream()
-                .map(
-                    node ->
-                        CompletableFuture.runAsync(node::close, work -> new Thread(work).start()))
+                .map(node ->
+                    CompletableFuture.runAsync(node::close, work -> new Thread(work).start()))
                 .toArray(CompletableFuture<?>[]::new))
         .join();
   }
@@ -446,15 +442,14 @@ public final class NodeFixture implements AutoCloseable {
   public Future<PutResponse> putting(Iterator<byte[]> pieces) {
     return client
         .request(address(), ObservationServiceGrpcClient.Put)
-        .compose(
-            request -> {
-              Future<List<PutResponse>> answers = request.response().compose(NodeFixture::all);
-              request.write(PutRequest.newBuilder().setHeader(PutHeader.newBuilder()).build());
-              request.drainHandler(ready -> pump(request, pieces));
-              request.exceptionHandler(refused -> {});
-              pump(request, pieces);
-              return answers.map(all -> all.get(0));
-            });
+        .compose(request -> {
+          Future<List<PutResponse>> answers = request.response().compose(NodeFixture::all);
+          request.write(PutRequest.newBuilder().setHeader(PutHeader.newBuilder()).build());
+          request.drainHandler(ready -> pump(request, pieces));
+          request.exceptionHandler(refused -> {});
+          pump(request, pieces);
+          return answers.map(all -> all.get(0));
+        });
   }
 
   private static void pump(
@@ -507,13 +502,12 @@ public final class NodeFixture implements AutoCloseable {
       ServiceMethod<R, Q> method, List<Q> messages, Map<String, String> headers) {
     return client
         .request(address(), method)
-        .compose(
-            request -> {
-              headers.forEach(request.headers()::set);
-              Future<List<R>> answers = request.response().compose(NodeFixture::all);
-              send(request, messages);
-              return answers;
-            });
+        .compose(request -> {
+          headers.forEach(request.headers()::set);
+          Future<List<R>> answers = request.response().compose(NodeFixture::all);
+          send(request, messages);
+          return answers;
+        });
   }
 
   /** A call that is spoken by hand. */
@@ -525,18 +519,15 @@ public final class NodeFixture implements AutoCloseable {
       this.request = request;
       request
           .response()
-          .onSuccess(
-              response -> {
-                response.handler(message -> arrived.add(Future.succeededFuture(message)));
-                response.exceptionHandler(failure -> arrived.add(Future.failedFuture(failure)));
-                response.endHandler(
-                    end ->
-                        arrived.add(
-                            response.status() == GrpcStatus.OK
-                                ? Future.succeededFuture(null)
-                                : Future.failedFuture(
-                                    new Refused(response.status(), text(response)))));
-              })
+          .onSuccess(response -> {
+            response.handler(message -> arrived.add(Future.succeededFuture(message)));
+            response.exceptionHandler(failure -> arrived.add(Future.failedFuture(failure)));
+            response.endHandler(end ->
+                arrived.add(
+                    response.status() == GrpcStatus.OK
+                        ? Future.succeededFuture(null)
+                        : Future.failedFuture(new Refused(response.status(), text(response)))));
+          })
           .onFailure(failure -> arrived.add(Future.failedFuture(failure)));
     }
 
@@ -599,14 +590,13 @@ public final class NodeFixture implements AutoCloseable {
     List<R> answers = new ArrayList<>();
     response.handler(answers::add);
     response.exceptionHandler(done::tryFail);
-    response.endHandler(
-        end -> {
-          if (response.status() == GrpcStatus.OK) {
-            done.tryComplete(answers);
-          } else {
-            done.tryFail(new Refused(response.status(), text(response)));
-          }
-        });
+    response.endHandler(end -> {
+      if (response.status() == GrpcStatus.OK) {
+        done.tryComplete(answers);
+      } else {
+        done.tryFail(new Refused(response.status(), text(response)));
+      }
+    });
     return done.future();
   }
 
@@ -623,11 +613,10 @@ public final class NodeFixture implements AutoCloseable {
         await(
             request
                 .response()
-                .map(
-                    arrived -> {
-                      arrived.pause();
-                      return arrived;
-                    }));
+                .map(arrived -> {
+                  arrived.pause();
+                  return arrived;
+                }));
     return () -> {
       Promise<Long> rows = Promise.promise();
       var count = new AtomicLong();

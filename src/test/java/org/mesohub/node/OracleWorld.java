@@ -98,12 +98,11 @@ public final class OracleWorld {
   public List<String> rows(long asOf, Predicate<Row> which) {
     List<String> rows = new ArrayList<>();
     (asOf == 0 ? now : commits.get(asOf))
-        .forEach(
-            (key, cells) -> {
-              if (which.test(new Row(key, cells))) {
-                rows.add(key.network + "/" + key.station + "@" + key.time + cells);
-              }
-            });
+        .forEach((key, cells) -> {
+          if (which.test(new Row(key, cells))) {
+            rows.add(key.network + "/" + key.station + "@" + key.time + cells);
+          }
+        });
     return rows;
   }
 

@@ -59,10 +59,9 @@ class ReadWarmupIT {
     Thread.sleep(1_100); // a scrape is cached for a second
     return node.page("/metrics")
         .lines()
-        .filter(
-            line ->
-                line.matches(
-                    "mesohub_(query_|cache_(hits|misses)|grpc_calls|http_requests_seconds_count).*"))
+        .filter(line ->
+            line.matches(
+                "mesohub_(query_|cache_(hits|misses)|grpc_calls|http_requests_seconds_count).*"))
         .filter(line -> !line.contains("\"other\""))
         .toList();
   }

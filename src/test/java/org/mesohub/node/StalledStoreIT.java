@@ -57,14 +57,13 @@ class StalledStoreIT {
       PutObjectRequest commit = ObjectClient.commit(bytes);
       var sent = new AtomicInteger();
       CompletableFuture<Void> sending =
-          CompletableFuture.runAsync(
-              () -> {
-                for (int at = 0; at < bytes.length; at += MIB) {
-                  talk.send(ObjectClient.data(bytes, at, at + MIB));
-                  sent.incrementAndGet();
-                }
-                talk.send(commit);
-              });
+          CompletableFuture.runAsync(() -> {
+            for (int at = 0; at < bytes.length; at += MIB) {
+              talk.send(ObjectClient.data(bytes, at, at + MIB));
+              sent.incrementAndGet();
+            }
+            talk.send(commit);
+          });
       int seen;
       do {
         seen = sent.get();

@@ -129,10 +129,9 @@ class SupervisorIT {
     // The warm-up is short, so the test holds back the start.
     Promise<Void> warm = Promise.promise();
     Future<Node> starting =
-        late.start(
-            surroundings ->
-                Node.start(config.apply(members.get(2)), surroundings)
-                    .compose(node -> warm.future().map(node)));
+        late.start(surroundings ->
+            Node.start(config.apply(members.get(2)), surroundings)
+                .compose(node -> warm.future().map(node)));
     var transfer = TransferLeadershipRequest.newBuilder().setNode("node3").build();
     eventually(
         "it leads",

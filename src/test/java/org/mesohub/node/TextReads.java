@@ -58,11 +58,9 @@ public record TextReads(NodeFixture node, Selection selection, List<Row> rows, L
         .forEach(id -> params.add(JsonObject.of("lhs", "MNET", "op", "eq", "rhs", id)));
     selection
         .getWhereList()
-        .forEach(
-            where ->
-                params.add(
-                    JsonObject.of(
-                        "lhs", where.getVariable(), "op", "lt", "rhs", where.getValues(0))));
+        .forEach(where ->
+            params.add(
+                JsonObject.of("lhs", where.getVariable(), "op", "lt", "rhs", where.getValues(0))));
     var request = Request.newBuilder().setFromSender("external-client");
     String pattern = "yyyy-MM-dd HH:mm:ss";
     request
@@ -124,13 +122,12 @@ public record TextReads(NodeFixture node, Selection selection, List<Row> rows, L
         rows,
         body ->
             objects(new JsonObject(body).getJsonArray("STATION", new JsonArray()))
-                .flatMap(
-                    station ->
-                        values(
-                            station.getString("STID"),
-                            station
-                                .getJsonObject("OBSERVATIONS")
-                                .getJsonArray("relative_humidity_set_1"))));
+                .flatMap(station ->
+                    values(
+                        station.getString("STID"),
+                        station
+                            .getJsonObject("OBSERVATIONS")
+                            .getJsonArray("relative_humidity_set_1"))));
   }
 
   private Read page(OracleWorld.Key key) throws Exception {
@@ -144,10 +141,8 @@ public record TextReads(NodeFixture node, Selection selection, List<Row> rows, L
     return get(
         url,
         checked.stream()
-            .filter(
-                row ->
-                    row.key().station().equals(key.station())
-                        && !"M".equals(row.cells().get("RELH")))
+            .filter(row ->
+                row.key().station().equals(key.station()) && !"M".equals(row.cells().get("RELH")))
             .toList(),
         body ->
             objects(new JsonObject(body).getJsonArray("columns"))

@@ -170,16 +170,15 @@ class TokensIT {
             .formatted(
                 certificate("n"),
                 members.stream()
-                    .map(
-                        one ->
-                            "{id: %s, number: %d, host: 127.0.0.1, public: '%s', discoveryPort: %d, busPort: %d, internalPort: %d}"
-                                .formatted(
-                                    one.id(),
-                                    one.number(),
-                                    one.publicAddress(),
-                                    one.discoveryPort(),
-                                    one.busPort(),
-                                    one.internalPort()))
+                    .map(one ->
+                        "{id: %s, number: %d, host: 127.0.0.1, public: '%s', discoveryPort: %d, busPort: %d, internalPort: %d}"
+                            .formatted(
+                                one.id(),
+                                one.number(),
+                                one.publicAddress(),
+                                one.discoveryPort(),
+                                one.busPort(),
+                                one.internalPort()))
                     .toList());
     List<NodeFixture> all =
         NodeFixture.startAll(

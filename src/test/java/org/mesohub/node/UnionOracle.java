@@ -77,24 +77,18 @@ public final class UnionOracle {
             Comparator.comparing(this::isOwners)
                 .thenComparing(Put::commit)
                 .thenComparing(put -> current(put).equals(put.row.key())))
-        .forEach(
-            put -> {
-              rows.computeIfAbsent(current(put), key -> new TreeMap<>()).putAll(put.row.cells());
-              if (put.row.cells().containsKey("RELH")) {
-                humiditySources.put(current(put), put.row.key());
-              }
-            });
+        .forEach(put -> {
+          rows.computeIfAbsent(current(put), key -> new TreeMap<>()).putAll(put.row.cells());
+          if (put.row.cells().containsKey("RELH")) {
+            humiditySources.put(current(put), put.row.key());
+          }
+        });
     return rows.entrySet().stream()
         .map(row -> new Row(row.getKey(), row.getValue()))
-        .map(
-            row ->
-                isRaw
-                    ? row
-                    : edits.reviewed(at, row, humiditySources.get(row.key()), removesFailed))
-        .filter(
-            row ->
-                covers(selection, row.key())
-                    && matches(selection, row, edits.isPlaced(at, row.key())))
+        .map(row ->
+            isRaw ? row : edits.reviewed(at, row, humiditySources.get(row.key()), removesFailed))
+        .filter(row ->
+            covers(selection, row.key()) && matches(selection, row, edits.isPlaced(at, row.key())))
         .toList();
   }
 

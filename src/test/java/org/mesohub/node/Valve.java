@@ -39,21 +39,19 @@ final class Valve implements AutoCloseable {
     near.pause();
     onward
         .connect(to, "127.0.0.1")
-        .onSuccess(
-            far -> {
-              pass(near, far);
-              pass(far, near);
-            })
+        .onSuccess(far -> {
+          pass(near, far);
+          pass(far, near);
+        })
         .onFailure(gone -> near.close());
   }
 
   private void pass(NetSocket from, NetSocket to) {
     from.handler(to::write);
-    from.closeHandler(
-        gone -> {
-          ends.remove(from);
-          to.close();
-        });
+    from.closeHandler(gone -> {
+      ends.remove(from);
+      to.close();
+    });
     ends.add(from);
     if (shut) {
       from.pause();

@@ -170,9 +170,8 @@ class WrongClockIT {
       assertThat(run(node, "station", "show", "home/A").succeeded().text()).contains("Third");
       assertThat(commitTimes(node))
           .hasSize(9)
-          .allMatch(
-              time ->
-                  time.isAfter(before) && time.isBefore(Instant.now().plus(Duration.ofSeconds(1))));
+          .allMatch(time ->
+              time.isAfter(before) && time.isBefore(Instant.now().plus(Duration.ofSeconds(1))));
 
       String invitation =
           run(

@@ -61,34 +61,32 @@ public final class Surface {
   void check(Path baseline, boolean add) throws IOException {
     Surface released = read(baseline);
     var missing = new ArrayList<String>();
-    released.groups.forEach(
-        (group, entries) -> {
-          if (groups.containsKey(group)) {
-            entries.stream()
-                .filter(entry -> !provided.contains(new Entry(group, entry)))
-                .forEach(entry -> missing.add(group + ": " + entry));
-          } else {
-            missing.add(group);
-          }
-        });
+    released.groups.forEach((group, entries) -> {
+      if (groups.containsKey(group)) {
+        entries.stream()
+            .filter(entry -> !provided.contains(new Entry(group, entry)))
+            .forEach(entry -> missing.add(group + ": " + entry));
+      } else {
+        missing.add(group);
+      }
+    });
 
     var required = new ArrayList<String>();
     var added = new ArrayList<String>();
-    groups.forEach(
-        (group, entries) -> {
-          Set<String> known = released.groups.get(group);
-          if (known == null) {
-            added.add(group);
-            released.groups.put(group, entries);
-            return;
-          }
-          for (String entry : entries) {
-            if (known.add(entry)) {
-              boolean breaks = obligations.contains(new Entry(group, entry));
-              (breaks ? required : added).add(group + ": " + entry);
-            }
-          }
-        });
+    groups.forEach((group, entries) -> {
+      Set<String> known = released.groups.get(group);
+      if (known == null) {
+        added.add(group);
+        released.groups.put(group, entries);
+        return;
+      }
+      for (String entry : entries) {
+        if (known.add(entry)) {
+          boolean breaks = obligations.contains(new Entry(group, entry));
+          (breaks ? required : added).add(group + ": " + entry);
+        }
+      }
+    });
 
     String breaks =
         section(
@@ -129,11 +127,10 @@ public final class Surface {
 
   private void write(Path file) throws IOException {
     var text = new StringBuilder();
-    groups.forEach(
-        (group, entries) -> {
-          text.append(group).append('\n');
-          entries.forEach(entry -> text.append(INDENT).append(entry).append('\n'));
-        });
+    groups.forEach((group, entries) -> {
+      text.append(group).append('\n');
+      entries.forEach(entry -> text.append(INDENT).append(entry).append('\n'));
+    });
     Files.writeString(file, text);
   }
 }

@@ -37,13 +37,12 @@ class ResultUrlFuzz {
   void any_text_is_a_request_or_an_invalid_query(byte[] input) {
     String text = new String(input, StandardCharsets.ISO_8859_1);
     succeedsOrIsInvalid(() -> new StatisticsRequest(options(text), NOW));
-    succeedsOrIsInvalid(
-        () -> {
-          var indices = new IndexRequest(options(text), NOW);
-          new StatisticsRequest(indices.statistics(), NOW);
-          indices.columns();
-          indices.check(List.of());
-        });
+    succeedsOrIsInvalid(() -> {
+      var indices = new IndexRequest(options(text), NOW);
+      new StatisticsRequest(indices.statistics(), NOW);
+      indices.columns();
+      indices.check(List.of());
+    });
     succeedsOrIsInvalid(() -> ReportParams.request(ReportParams.parse(text), NOW).validate());
     for (EdrRequest.Kind kind : EdrRequest.Kind.values()) {
       succeedsOrIsInvalid(() -> new EdrRequest(kind, Params.parse(text)));

@@ -16,13 +16,12 @@ import org.mesohub.storage.segment.codec.ByteWriter;
 class ChunkFuzz {
   static Stream<byte[]> seeds() {
     return IntStream.range(0, 8)
-        .mapToObj(
-            seed -> {
-              var random = new Random(seed);
-              var rows = VersionRows.random(random, 1 + 30 * seed);
-              byte[] chunk = VersionRows.encode(rows, random).get(0).bytes();
-              return java.util.Arrays.copyOf(chunk, chunk.length - ChunkFormat.TRAILER);
-            });
+        .mapToObj(seed -> {
+          var random = new Random(seed);
+          var rows = VersionRows.random(random, 1 + 30 * seed);
+          byte[] chunk = VersionRows.encode(rows, random).get(0).bytes();
+          return java.util.Arrays.copyOf(chunk, chunk.length - ChunkFormat.TRAILER);
+        });
   }
 
   @MethodSource("seeds")

@@ -49,11 +49,10 @@ final class CompactedDay implements ChunkSource {
   CompactedDay() {
     var summaries = new ArrayList<ChunkSummary>();
     var encoder =
-        new ChunkEncoder(
-            chunk -> {
-              chunks.put(chunk.summary().id(), Chunk.open(chunk.bytes()));
-              summaries.add(chunk.summary());
-            });
+        new ChunkEncoder(chunk -> {
+          chunks.put(chunk.summary().id(), Chunk.open(chunk.bytes()));
+          summaries.add(chunk.summary());
+        });
     var stations = new TreeSet<StationKey>();
     for (int i = 0; i < STATIONS; i++) {
       stations.add(station(i));

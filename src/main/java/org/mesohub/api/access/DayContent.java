@@ -45,12 +45,11 @@ record DayContent(long version, String fingerprint) {
         .query(versions)
         .compose(result -> ResultDrain.into(result, hasher::add))
         .compose(done -> rules(local, hasher.network))
-        .compose(
-            owners ->
-                local
-                    .edits()
-                    .digest(day.range(), commit, true, hasher.networks::contains)
-                    .map(owners::concat))
+        .compose(owners ->
+            local
+                .edits()
+                .digest(day.range(), commit, true, hasher.networks::contains)
+                .map(owners::concat))
         .map(hasher::finish);
   }
 
@@ -58,12 +57,11 @@ record DayContent(long version, String fingerprint) {
   private static Future<String> rules(NodeApi node, Set<String> network) {
     var nothing = new Selection(new TimeRange(0, 0), List.of(), network, null, List.of());
     return node.prepare(Query.of(nothing), false)
-        .map(
-            read -> {
-              PreparedRead.AnswerName name = read.name();
-              read.close();
-              return name == null ? "" : name.text();
-            });
+        .map(read -> {
+          PreparedRead.AnswerName name = read.name();
+          read.close();
+          return name == null ? "" : name.text();
+        });
   }
 
   /** The result does not depend on where batches end. */

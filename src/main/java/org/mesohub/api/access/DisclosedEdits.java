@@ -27,28 +27,25 @@ record DisclosedEdits(StationEdits edits, Disclosures disclosures) implements St
   public Future<Outcome> edit(Request request) {
     return edits
         .edit(request)
-        .map(
-            done ->
-                new Outcome(
-                    done.commit(),
-                    done.edits().stream().flatMap(this::disclosed).toList(),
-                    done.unchanged(),
-                    done.notices()));
+        .map(done ->
+            new Outcome(
+                done.commit(),
+                done.edits().stream().flatMap(this::disclosed).toList(),
+                done.unchanged(),
+                done.notices()));
   }
 
   @Override
   public Future<List<Entry>> list(Filter filter) {
     return edits
         .list(filter)
-        .map(
-            all ->
-                all.stream()
-                    .filter(one -> coversShown(one.edit()))
-                    .flatMap(
-                        one ->
-                            disclosed(listed(one))
-                                .map(edit -> new Entry(edit, one.withdrawnBy(), one.warning())))
-                    .toList());
+        .map(all ->
+            all.stream()
+                .filter(one -> coversShown(one.edit()))
+                .flatMap(one ->
+                    disclosed(listed(one))
+                        .map(edit -> new Entry(edit, one.withdrawnBy(), one.warning())))
+                .toList());
   }
 
   /** False for a rule whose variables are all withheld. */
@@ -73,12 +70,10 @@ record DisclosedEdits(StationEdits edits, Disclosures disclosures) implements St
   public Future<SortedMap<StationKey, RecordHistory>> histories(Filter filter) {
     return edits
         .histories(filter)
-        .map(
-            all -> {
-              all.replaceAll(
-                  (station, history) -> disclosures.of(station.network()).history(history));
-              return all;
-            });
+        .map(all -> {
+          all.replaceAll((station, history) -> disclosures.of(station.network()).history(history));
+          return all;
+        });
   }
 
   @Override
@@ -91,27 +86,21 @@ record DisclosedEdits(StationEdits edits, Disclosures disclosures) implements St
   public Future<List<String>> variablesOf(String heading, Predicate<String> networks) {
     return edits
         .variablesOf(heading, networks)
-        .compose(
-            all -> {
-              Future<List<String>> shown = Future.succeededFuture(new ArrayList<>());
-              for (String id : all) {
-                Predicate<String> showing = networks.and(network -> disclosures.shows(network, id));
-                shown =
-                    shown.compose(
-                        found ->
-                            edits
-                                .variablesOf(heading, showing)
-                                .map(
-                                    ids -> {
-                                      ids.stream()
-                                          .filter(id::equals)
-                                          .findAny()
-                                          .ifPresent(found::add);
-                                      return found;
-                                    }));
-              }
-              return shown;
-            });
+        .compose(all -> {
+          Future<List<String>> shown = Future.succeededFuture(new ArrayList<>());
+          for (String id : all) {
+            Predicate<String> showing = networks.and(network -> disclosures.shows(network, id));
+            shown =
+                shown.compose(found ->
+                    edits
+                        .variablesOf(heading, showing)
+                        .map(ids -> {
+                          ids.stream().filter(id::equals).findAny().ifPresent(found::add);
+                          return found;
+                        }));
+          }
+          return shown;
+        });
   }
 
   @Override
@@ -121,13 +110,11 @@ record DisclosedEdits(StationEdits edits, Disclosures disclosures) implements St
 
   private Map<StationKey, Set<Column>> disclosed(Map<StationKey, Set<Column>> all) {
     var shown = new LinkedHashMap<StationKey, Set<Column>>();
-    all.forEach(
-        (station, columns) ->
-            columns.stream()
-                .filter(column -> disclosures.shows(station.network(), column.variable()))
-                .forEach(
-                    column ->
-                        shown.computeIfAbsent(station, key -> new LinkedHashSet<>()).add(column)));
+    all.forEach((station, columns) ->
+        columns.stream()
+            .filter(column -> disclosures.shows(station.network(), column.variable()))
+            .forEach(column ->
+                shown.computeIfAbsent(station, key -> new LinkedHashSet<>()).add(column)));
     return shown;
   }
 }

@@ -131,12 +131,11 @@ final class DisclosedLatest {
     TimeRange range = query.selection().range().intersect(TimeRange.ALL);
     long newest = pending.values().stream().mapToLong(Long::longValue).max().orElseThrow();
     return node.readableStations(pendingRows().filteredBy(null, List.of()).withRange(TimeRange.ALL))
-        .map(
-            listed ->
-                listed.stations().stream()
-                    .filter(this::showsNoMeasurement)
-                    .map(StationInfo::key)
-                    .collect(Collectors.toSet()))
+        .map(listed ->
+            listed.stations().stream()
+                .filter(this::showsNoMeasurement)
+                .map(StationInfo::key)
+                .collect(Collectors.toSet()))
         .compose(hidden -> searchBack(newest - Day.MICROS, range.toMicros(), Day.MICROS, hidden));
   }
 
@@ -161,13 +160,12 @@ final class DisclosedLatest {
     return node.query(query.of(pendingRows().withRange(new TimeRange(start, to)), 0))
         .compose(rows -> ResultDrain.into(disclose.apply(rows), this::addEarlier))
         .map(this::addPeers)
-        .compose(
-            read -> {
-              pending.keySet().removeAll(lastMeasured.keySet());
-              pending.keySet().removeIf(key -> hidden.contains(key) && lastRows.containsKey(key));
-              long step = stepMicros * STEP_GROWTH;
-              return searchBack(start - step, start, step, hidden);
-            });
+        .compose(read -> {
+          pending.keySet().removeAll(lastMeasured.keySet());
+          pending.keySet().removeIf(key -> hidden.contains(key) && lastRows.containsKey(key));
+          long step = stepMicros * STEP_GROWTH;
+          return searchBack(start - step, start, step, hidden);
+        });
   }
 
   private Selection pendingRows() {

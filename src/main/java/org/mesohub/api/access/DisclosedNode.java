@@ -143,13 +143,10 @@ public record DisclosedNode(
   public Future<Set<String>> withoutEarlierValues(Selection selection) {
     return reads()
         .withoutEarlierValues(selection)
-        .compose(
-            own ->
-                node.withoutEarlierValues(selection)
-                    .map(
-                        others ->
-                            Stream.concat(own.stream(), others.stream())
-                                .collect(Collectors.toSet())));
+        .compose(own ->
+            node.withoutEarlierValues(selection)
+                .map(others ->
+                    Stream.concat(own.stream(), others.stream()).collect(Collectors.toSet())));
   }
 
   @Override

@@ -108,10 +108,9 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<St
       return node.prepare(query, latest);
     }
     return plan(query)
-        .compose(
-            plan ->
-                node.prepare(plan.query, latest)
-                    .map(read -> filtered(plan, latest, query.hint(), read)));
+        .compose(plan ->
+            node.prepare(plan.query, latest)
+                .map(read -> filtered(plan, latest, query.hint(), read)));
   }
 
   private PreparedRead filtered(Plan plan, boolean latest, ScanHint asked, PreparedRead read) {
@@ -156,17 +155,13 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<St
             ? withoutEarlierValues(
                 query.deletions() ? query.selection().withStations(List.of()) : query.selection())
             : requirePresent(query).map(Set.of());
-    return blank.compose(
-        networks ->
-            narrowed(query.selection(), networks)
-                .map(query::selecting)
-                // A hint lets the scan sum, rank or test values before they are withheld.
-                .map(
-                    read ->
-                        !networks.isEmpty() || mayReturnWithheld(read)
-                            ? read.hinting(ScanHint.NONE)
-                            : read)
-                .map(read -> new Plan(read, networks)));
+    return blank.compose(networks ->
+        narrowed(query.selection(), networks)
+            .map(query::selecting)
+            // A hint lets the scan sum, rank or test values before they are withheld.
+            .map(read ->
+                !networks.isEmpty() || mayReturnWithheld(read) ? read.hinting(ScanHint.NONE) : read)
+            .map(read -> new Plan(read, networks)));
   }
 
   /** The networks in which a selected station has a withheld indoor or private sensor. */
@@ -175,12 +170,11 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<St
       return Future.succeededFuture(Set.of());
     }
     return node.readableStations(rows.filteredBy(null, List.of()).withRange(TimeRange.ALL))
-        .map(
-            listed ->
-                listed.stations().stream()
-                    .filter(this::hasMarkedSensor)
-                    .map(one -> one.key().network())
-                    .collect(Collectors.toCollection(TreeSet::new)));
+        .map(listed ->
+            listed.stations().stream()
+                .filter(this::hasMarkedSensor)
+                .map(one -> one.key().network())
+                .collect(Collectors.toCollection(TreeSet::new)));
   }
 
   private boolean hasMarkedSensor(StationInfo station) {
@@ -199,21 +193,19 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<St
       return Future.succeededFuture();
     }
     return node.version()
-        .compose(
-            latest ->
-                commit >= latest.commit()
-                    ? Future.succeededFuture()
-                    : withoutEarlierValues(query.selection())
-                        .map(all -> all.stream().filter(previewed.negate()).toList())
-                        .compose(
-                            networks ->
-                                networks.isEmpty()
-                                    ? Future.succeededFuture()
-                                    : Future.failedFuture(
-                                        new ApiException(
-                                            ApiException.Reason.HISTORY_EXPIRED,
-                                            ReadCode.COMMIT_WITHHELD.of(
-                                                commit, networks, latest.commit())))));
+        .compose(latest ->
+            commit >= latest.commit()
+                ? Future.succeededFuture()
+                : withoutEarlierValues(query.selection())
+                    .map(all -> all.stream().filter(previewed.negate()).toList())
+                    .compose(networks ->
+                        networks.isEmpty()
+                            ? Future.succeededFuture()
+                            : Future.failedFuture(
+                                new ApiException(
+                                    ApiException.Reason.HISTORY_EXPIRED,
+                                    ReadCode.COMMIT_WITHHELD.of(
+                                        commit, networks, latest.commit())))));
   }
 
   /** A row without a value satisfies no condition, so one on a withheld value excludes networks. */
@@ -223,12 +215,11 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<St
       return Future.succeededFuture(rows);
     }
     return networks(rows)
-        .map(
-            all ->
-                all.stream()
-                    .filter(network -> !blank.contains(network))
-                    .filter(network -> tested.stream().allMatch(disclosures.of(network)::shows))
-                    .collect(Collectors.toSet()))
+        .map(all ->
+            all.stream()
+                .filter(network -> !blank.contains(network))
+                .filter(network -> tested.stream().allMatch(disclosures.of(network)::shows))
+                .collect(Collectors.toSet()))
         .map(left -> rows.withNetworks(left.isEmpty() ? NetworkView.NO_NETWORK : left));
   }
 
@@ -238,28 +229,25 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<St
       return Future.succeededFuture(rows.namedNetworks());
     }
     return node.networks()
-        .map(
-            stored ->
-                Stream.concat(stored.stream(), disclosures.byNetwork().keySet().stream())
-                    .collect(Collectors.toSet()));
+        .map(stored ->
+            Stream.concat(stored.stream(), disclosures.byNetwork().keySet().stream())
+                .collect(Collectors.toSet()));
   }
 
   private Future<AnswerStream> filtered(
       Plan plan, boolean latest, Supplier<Future<AnswerStream>> read) {
     return headed(plan.query)
-        .compose(
-            headed -> {
-              UnaryOperator<AnswerStream> disclose =
-                  all ->
-                      new DisclosedResult(
-                          all, disclosures, headed, plan.blank, plan.query.versions() != null);
-              return read.get()
-                  .compose(
-                      all ->
-                          latest && mayDependOnWithheld(plan.query, all.header().columns())
-                              ? new DisclosedLatest(node, disclosures, plan.query, disclose).of(all)
-                              : Future.succeededFuture(disclose.apply(all)));
-            });
+        .compose(headed -> {
+          UnaryOperator<AnswerStream> disclose =
+              all ->
+                  new DisclosedResult(
+                      all, disclosures, headed, plan.blank, plan.query.versions() != null);
+          return read.get()
+              .compose(all ->
+                  latest && mayDependOnWithheld(plan.query, all.header().columns())
+                      ? new DisclosedLatest(node, disclosures, plan.query, disclose).of(all)
+                      : Future.succeededFuture(disclose.apply(all)));
+        });
   }
 
   /**
@@ -314,18 +302,17 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<St
   /** Tests whether the selected networks with some kind of disclosure have and show a variable. */
   private Future<Predicate<String>> shownBy(Query query, Predicate<Disclosure> kind) {
     return networks(query.selection())
-        .compose(
-            all -> {
-              Set<String> some =
-                  all.stream()
-                      .filter(network -> kind.test(disclosures.of(network)))
-                      .collect(Collectors.toSet());
-              if (some.isEmpty()) {
-                return Future.succeededFuture(variable -> false);
-              }
-              Selection rows = query.selection().filteredBy(null, List.of()).withNetworks(some);
-              return node.query(query.of(rows, 1)).map(result -> shownIn(result, some));
-            });
+        .compose(all -> {
+          Set<String> some =
+              all.stream()
+                  .filter(network -> kind.test(disclosures.of(network)))
+                  .collect(Collectors.toSet());
+          if (some.isEmpty()) {
+            return Future.succeededFuture(variable -> false);
+          }
+          Selection rows = query.selection().filteredBy(null, List.of()).withNetworks(some);
+          return node.query(query.of(rows, 1)).map(result -> shownIn(result, some));
+        });
   }
 
   private Predicate<String> shownIn(AnswerStream result, Set<String> networks) {

@@ -172,10 +172,9 @@ final class DisclosedResult extends ForwardingResult {
           row ->
               IntStream.range(row + 1, rows.rows())
                   .takeWhile(later -> isSameKey(rows, row, later))
-                  .anyMatch(
-                      later ->
-                          cells.states()[later] != CellState.ABSENT
-                              && cluster.apply(later).equals(cluster.apply(row)));
+                  .anyMatch(later ->
+                      cells.states()[later] != CellState.ABSENT
+                          && cluster.apply(later).equals(cluster.apply(row)));
       columns.add(
           without(
               cells,

@@ -32,14 +32,13 @@ final class KnownNetworks {
     }
     return node.peerVersions(true)
         .compose(confirmed -> local(node))
-        .compose(
-            local -> {
-              List<FederationApi.PeerState> peers = federation.peers();
-              Set<String> networks = withDigests(local, peers);
-              return peers.stream().allMatch(FederationApi.PeerState::current)
-                  ? Future.succeededFuture(networks)
-                  : withListed(networks, node, selection);
-            });
+        .compose(local -> {
+          List<FederationApi.PeerState> peers = federation.peers();
+          Set<String> networks = withDigests(local, peers);
+          return peers.stream().allMatch(FederationApi.PeerState::current)
+              ? Future.succeededFuture(networks)
+              : withListed(networks, node, selection);
+        });
   }
 
   /**
@@ -49,37 +48,34 @@ final class KnownNetworks {
   private Future<Set<String>> withListed(Set<String> networks, NodeApi node, Selection selection) {
     return node.skippingDamage()
         .listStations(selection.filteredBy(null, List.of()))
-        .map(
-            listed -> {
-              listed.items().forEach(station -> networks.add(station.key().network()));
-              if (listed.peers().stream().anyMatch(PeerOutcome::isIncomplete)) {
-                networks.addAll(NetworkView.NO_NETWORK);
-                federation.holdings().stream()
-                    .flatMap(known -> Stream.ofNullable(known.networks()))
-                    .forEach(networks::addAll);
-              }
-              return networks;
-            });
+        .map(listed -> {
+          listed.items().forEach(station -> networks.add(station.key().network()));
+          if (listed.peers().stream().anyMatch(PeerOutcome::isIncomplete)) {
+            networks.addAll(NetworkView.NO_NETWORK);
+            federation.holdings().stream()
+                .flatMap(known -> Stream.ofNullable(known.networks()))
+                .forEach(networks::addAll);
+          }
+          return networks;
+        });
   }
 
   private Future<Set<String>> local(NodeApi node) {
     return node.version()
-        .compose(
-            now -> {
-              Stored known = stored;
-              return known.epoch == now.epoch()
-                  ? Future.succeededFuture(known.networks)
-                  : read(node, now.epoch());
-            });
+        .compose(now -> {
+          Stored known = stored;
+          return known.epoch == now.epoch()
+              ? Future.succeededFuture(known.networks)
+              : read(node, now.epoch());
+        });
   }
 
   private Future<Set<String>> read(NodeApi node, long epoch) {
     return node.networks()
-        .map(
-            networks -> {
-              stored = new Stored(epoch, networks);
-              return networks;
-            });
+        .map(networks -> {
+          stored = new Stored(epoch, networks);
+          return networks;
+        });
   }
 
   private static Set<String> withDigests(Set<String> local, List<FederationApi.PeerState> peers) {

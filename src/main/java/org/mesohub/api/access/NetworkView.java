@@ -165,13 +165,12 @@ public record NetworkView(
             asked.networks().stream(),
             asked.stations().stream().map(StationSelector::network).filter(name -> !name.isEmpty()))
         .distinct()
-        .forEach(
-            name -> {
-              var alone = Selection.ALL.withNetworks(Set.of(name));
-              if (!canonical.apply(alone).networks().stream().allMatch(this::shows)) {
-                throw scope.forbidden("network '" + name + "'");
-              }
-            });
+        .forEach(name -> {
+          var alone = Selection.ALL.withNetworks(Set.of(name));
+          if (!canonical.apply(alone).networks().stream().allMatch(this::shows)) {
+            throw scope.forbidden("network '" + name + "'");
+          }
+        });
     return canonical.apply(asked);
   }
 

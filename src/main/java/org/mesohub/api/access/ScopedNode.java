@@ -162,17 +162,16 @@ public final class ScopedNode implements NodeApi {
       NetworkView view, Selection asked, boolean withPeers, NodeApi names) {
     return Future.succeededFuture(asked)
         .map(named -> view.resolve(named, withPeers ? names::canonical : names::canonicalHere))
-        .compose(
-            selection -> {
-              if (needsNoList(view) || !selection.namedNetworks().isEmpty()) {
-                return Future.succeededFuture(selection);
-              }
-              Future<Set<String>> candidates =
-                  view.candidates().isEmpty()
-                      ? shared.networks.of(node, selection, withPeers)
-                      : Future.succeededFuture(view.candidates());
-              return candidates.map(networks -> view.select(selection, networks));
-            });
+        .compose(selection -> {
+          if (needsNoList(view) || !selection.namedNetworks().isEmpty()) {
+            return Future.succeededFuture(selection);
+          }
+          Future<Set<String>> candidates =
+              view.candidates().isEmpty()
+                  ? shared.networks.of(node, selection, withPeers)
+                  : Future.succeededFuture(view.candidates());
+          return candidates.map(networks -> view.select(selection, networks));
+        });
   }
 
   /**
@@ -188,14 +187,13 @@ public final class ScopedNode implements NodeApi {
         .map(selection -> query.of(selection, query.limit()).hinting(query.hint()))
         .compose(narrowed -> requireVisibleVariables(before, narrowed).map(narrowed))
         .compose(open)
-        .compose(
-            result -> {
-              if (before.equals(view())) {
-                return Future.succeededFuture(result);
-              }
-              close.accept(result);
-              return read(query, open, close);
-            });
+        .compose(result -> {
+          if (before.equals(view())) {
+            return Future.succeededFuture(result);
+          }
+          close.accept(result);
+          return read(query, open, close);
+        });
   }
 
   private Future<?> requireVisibleVariables(NetworkView view, Query query) {
@@ -244,13 +242,12 @@ public final class ScopedNode implements NodeApi {
     return selection.equals(Selection.ALL)
         ? forbidden("all networks")
         : narrow(view().own(), selection, false, shared.root)
-            .compose(
-                narrowed ->
-                    node.delete(
-                        narrowed,
-                        token == null ? null : token.ofPrincipal(principal),
-                        dryRun,
-                        principal));
+            .compose(narrowed ->
+                node.delete(
+                    narrowed,
+                    token == null ? null : token.ofPrincipal(principal),
+                    dryRun,
+                    principal));
   }
 
   @Override
@@ -269,11 +266,10 @@ public final class ScopedNode implements NodeApi {
   private Future<Selection> listed(Selection asked, UnaryOperator<Selection> canonical) {
     return Future.succeededFuture(asked)
         .map(named -> view().resolve(named, canonical))
-        .map(
-            selection ->
-                !selection.namedNetworks().isEmpty() || view().candidates().isEmpty()
-                    ? selection
-                    : view().select(selection, view().candidates()));
+        .map(selection ->
+            !selection.namedNetworks().isEmpty() || view().candidates().isEmpty()
+                ? selection
+                : view().select(selection, view().candidates()));
   }
 
   @Override
@@ -318,11 +314,10 @@ public final class ScopedNode implements NodeApi {
   @Override
   public Future<List<Map.Entry<Day, DayEntry>>> days(TimeRange range) {
     return node.days(range)
-        .map(
-            all -> {
-              NetworkView view = view();
-              return view.showsAll() ? all : all.stream().map(view::day).toList();
-            });
+        .map(all -> {
+          NetworkView view = view();
+          return view.showsAll() ? all : all.stream().map(view::day).toList();
+        });
   }
 
   @Override
@@ -338,11 +333,10 @@ public final class ScopedNode implements NodeApi {
   @Override
   public Future<DayFingerprints> fingerprints(TimeRange range) {
     return node.fingerprints(range)
-        .compose(
-            all ->
-                view().showsAll() && view().disclosures().isWhole()
-                    ? Future.succeededFuture(all)
-                    : shared.days.fingerprints(this, view(), all));
+        .compose(all ->
+            view().showsAll() && view().disclosures().isWhole()
+                ? Future.succeededFuture(all)
+                : shared.days.fingerprints(this, view(), all));
   }
 
   @Override

@@ -62,11 +62,8 @@ record ScopedObjects(ObjectApi objects, NetworkView view) implements ObjectApi {
       @Override
       public Future<@Nullable List<Item>> next() {
         return all.next()
-            .map(
-                items ->
-                    items == null
-                        ? null
-                        : items.stream().filter(item -> shows(item.id())).toList());
+            .map(items ->
+                items == null ? null : items.stream().filter(item -> shows(item.id())).toList());
       }
 
       @Override

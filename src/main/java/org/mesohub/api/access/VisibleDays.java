@@ -50,16 +50,13 @@ final class VisibleDays {
         peers.isEmpty() ? Future.succeededFuture("") : node.peerVersions(false);
     return versions
         .map(text -> "list " + view.key() + text)
-        .compose(
-            context ->
-                sequentially(
-                    all.items(),
-                    whole ->
-                        visible(node, view, view.day(whole), context, peers, versioned)
-                            .map(
-                                entry ->
-                                    entry.rows() > 0
-                                        && days.add(Map.entry(whole.getKey(), entry)))))
+        .compose(context ->
+            sequentially(
+                all.items(),
+                whole ->
+                    visible(node, view, view.day(whole), context, peers, versioned)
+                        .map(entry ->
+                            entry.rows() > 0 && days.add(Map.entry(whole.getKey(), entry)))))
         .map(done -> new Listed<>(days, peers));
   }
 
@@ -79,15 +76,13 @@ final class VisibleDays {
     // Versions are of this cluster alone, so they outlive changes at peers.
     var ownKey = new Key(day.getKey(), entry.version(), "list " + view.key());
     return count(key, () -> node.count(rows, 0), peers)
-        .compose(
-            count -> {
-              Future<Long> version =
-                  versioned && count > 0
-                      ? content(ownKey, () -> DayContent.read(node, rows, 0))
-                          .map(DayContent::version)
-                      : Future.succeededFuture(0L);
-              return version.map(own -> new DayEntry(own, entry.runs(), count, entry.present()));
-            });
+        .compose(count -> {
+          Future<Long> version =
+              versioned && count > 0
+                  ? content(ownKey, () -> DayContent.read(node, rows, 0)).map(DayContent::version)
+                  : Future.succeededFuture(0L);
+          return version.map(own -> new DayEntry(own, entry.runs(), count, entry.present()));
+        });
   }
 
   /**
@@ -104,19 +99,14 @@ final class VisibleDays {
               var key = new Key(day.day(), day.version(), context + day.fingerprint());
               Selection rows = Selection.ALL.withRange(day.day().range());
               return count(key, () -> scoped.count(rows, all.commit()), new ArrayList<>())
-                  .compose(
-                      count ->
-                          count == 0
-                              ? Future.succeededFuture()
-                              : content(key, () -> DayContent.read(scoped, rows, all.commit()))
-                                  .map(
-                                      own ->
-                                          days.add(
-                                              new DayFingerprints.Entry(
-                                                  day.day(),
-                                                  count,
-                                                  own.version(),
-                                                  own.fingerprint()))));
+                  .compose(count ->
+                      count == 0
+                          ? Future.succeededFuture()
+                          : content(key, () -> DayContent.read(scoped, rows, all.commit()))
+                              .map(own ->
+                                  days.add(
+                                      new DayFingerprints.Entry(
+                                          day.day(), count, own.version(), own.fingerprint()))));
             })
         .map(done -> new DayFingerprints(all.cluster(), all.commit(), days, all.restorations()));
   }
@@ -137,19 +127,18 @@ final class VisibleDays {
     return known != null
         ? Future.succeededFuture(known)
         : read.get()
-            .map(
-                counted -> {
-                  List<PeerOutcome> failed =
-                      counted.peers().stream().filter(PeerOutcome::isIncomplete).toList();
-                  if (failed.isEmpty()) {
-                    counts.put(key, counted.rows());
-                  }
-                  for (PeerOutcome peer : failed) {
-                    peers.removeIf(earlier -> earlier.cluster().equals(peer.cluster()));
-                    peers.add(peer);
-                  }
-                  return counted.rows();
-                });
+            .map(counted -> {
+              List<PeerOutcome> failed =
+                  counted.peers().stream().filter(PeerOutcome::isIncomplete).toList();
+              if (failed.isEmpty()) {
+                counts.put(key, counted.rows());
+              }
+              for (PeerOutcome peer : failed) {
+                peers.removeIf(earlier -> earlier.cluster().equals(peer.cluster()));
+                peers.add(peer);
+              }
+              return counted.rows();
+            });
   }
 
   private static <T> Future<Void> sequentially(List<T> items, Function<T, Future<?>> step) {

@@ -45,17 +45,15 @@ final class VisibleVariables {
       return Future.succeededFuture();
     }
     return missing(read, query.selection().filteredBy(null, List.of()), names)
-        .compose(
-            left ->
-                left.isEmpty()
-                    ? Future.succeededFuture(left)
-                    : visible.get().compose(all -> missing(read, all, left)))
-        .compose(
-            left ->
-                left.isEmpty()
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(
-                        ApiException.invalid(Suggestions.unknownVariable(left.get(0), List.of()))));
+        .compose(left ->
+            left.isEmpty()
+                ? Future.succeededFuture(left)
+                : visible.get().compose(all -> missing(read, all, left)))
+        .compose(left ->
+            left.isEmpty()
+                ? Future.succeededFuture()
+                : Future.failedFuture(
+                    ApiException.invalid(Suggestions.unknownVariable(left.get(0), List.of()))));
   }
 
   /** None if a peer has failed: it may have any of them, and the read reports the failure. */
@@ -64,18 +62,16 @@ final class VisibleVariables {
     // Listing all columns may read a station's whole history, so it is left to unknown names. The
     // engine's own refusal would reveal that the names before the unknown one are stored.
     return read.apply(Query.builder(rows).variables(names).limit(1).build())
-        .recover(
-            failure ->
-                failure instanceof ApiException e && e.reason() == ApiException.Reason.INVALID
-                    ? read.apply(Query.builder(rows).limit(1).build())
-                    : Future.failedFuture(failure))
-        .map(
-            result -> {
-              var left = new ArrayList<>(names);
-              result.header().columns().forEach(column -> left.remove(column.variable()));
-              boolean complete = result.peers().stream().noneMatch(PeerOutcome::isIncomplete);
-              result.close();
-              return complete ? left : List.of();
-            });
+        .recover(failure ->
+            failure instanceof ApiException e && e.reason() == ApiException.Reason.INVALID
+                ? read.apply(Query.builder(rows).limit(1).build())
+                : Future.failedFuture(failure))
+        .map(result -> {
+          var left = new ArrayList<>(names);
+          result.header().columns().forEach(column -> left.remove(column.variable()));
+          boolean complete = result.peers().stream().noneMatch(PeerOutcome::isIncomplete);
+          result.close();
+          return complete ? left : List.of();
+        });
   }
 }

@@ -264,16 +264,15 @@ public final class Turns {
     synchronized (this) {
       for (Iterator<Deque<Waiter>> all = queues.values().iterator(); all.hasNext(); ) {
         Deque<Waiter> queue = all.next();
-        queue.removeIf(
-            waiter -> {
-              boolean tooLate = nowNanos - waiter.sinceNanos >= waitNanos;
-              boolean leaves = tooLate || !waiter.wanted.getAsBoolean();
-              if (leaves) {
-                (tooLate ? late : gone).add(waiter);
-                waiting.give(waiter.name, 1);
-              }
-              return leaves;
-            });
+        queue.removeIf(waiter -> {
+          boolean tooLate = nowNanos - waiter.sinceNanos >= waitNanos;
+          boolean leaves = tooLate || !waiter.wanted.getAsBoolean();
+          if (leaves) {
+            (tooLate ? late : gone).add(waiter);
+            waiting.give(waiter.name, 1);
+          }
+          return leaves;
+        });
         if (queue.isEmpty()) {
           all.remove();
         }

@@ -55,16 +55,15 @@ public final class WorkingMemory {
       }
       return blocks
           .enter(caller, weight, () -> !released)
-          .map(
-              entered -> {
-                if (bytes > HeapPool.SMALL_BYTES && !HeapPool.PROCESS.makeRoom(bytes)) {
-                  blocks.leave(caller, weight);
-                  throw ApiException.overloaded(
-                      "other requests hold the memory that the selected stations need; try again later");
-                }
-                reservedBytes.addAndGet(bytes);
-                return entered;
-              });
+          .map(entered -> {
+            if (bytes > HeapPool.SMALL_BYTES && !HeapPool.PROCESS.makeRoom(bytes)) {
+              blocks.leave(caller, weight);
+              throw ApiException.overloaded(
+                  "other requests hold the memory that the selected stations need; try again later");
+            }
+            reservedBytes.addAndGet(bytes);
+            return entered;
+          });
     }
 
     /** Fails as OVERLOADED when there was no room in time, as TOO_LARGE if there never is. */
@@ -88,11 +87,10 @@ public final class WorkingMemory {
         }
         released = true;
       }
-      granted.onSuccess(
-          held -> {
-            reservedBytes.addAndGet(-(long) weight * BLOCK_BYTES);
-            blocks.leave(caller, weight);
-          });
+      granted.onSuccess(held -> {
+        reservedBytes.addAndGet(-(long) weight * BLOCK_BYTES);
+        blocks.leave(caller, weight);
+      });
     }
   }
 

@@ -83,10 +83,8 @@ public record ConfigSource(
 
   private static boolean allowsFirstToken(Node own) throws IOException {
     return Stream.of("security.tokens", "security.anonymous", "cluster.members")
-            .noneMatch(
-                key ->
-                    YamlTrees.get(own, key) instanceof SequenceNode list
-                        && !list.getValue().isEmpty())
+            .noneMatch(key ->
+                YamlTrees.get(own, key) instanceof SequenceNode list && !list.getValue().isEmpty())
         && new FirstToken(member(own).data()).isPossible();
   }
 
@@ -237,11 +235,10 @@ public record ConfigSource(
     HostPort.parse(YamlTrees.text(YamlTrees.get(inherited, "senders.listen")))
         .ifPresent(first -> keys.put("senders.listen", consoles(first, self).toString()));
     // Those are only defaults, but a member cannot take another free port at each start.
-    keys.replaceAll(
-        (key, value) ->
-            YamlTrees.get(own, key) instanceof ScalarNode given && !given.getValue().endsWith(":0")
-                ? given.getValue()
-                : value);
+    keys.replaceAll((key, value) ->
+        YamlTrees.get(own, key) instanceof ScalarNode given && !given.getValue().endsWith(":0")
+            ? given.getValue()
+            : value);
     keys.put("node", Map.of("id", self.id(), "number", self.number()));
     keys.put("tls.certificate", tls.certificate().toString());
     keys.put("tls.key", tls.key().toString());

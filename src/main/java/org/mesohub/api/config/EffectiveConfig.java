@@ -146,13 +146,12 @@ public final class EffectiveConfig {
     Map<String, String> policies = new TreeMap<>();
     federation
         .closed()
-        .forEach(
-            (network, clusters) ->
-                policies.put(
-                    network,
-                    clusters.isEmpty()
-                        ? "private"
-                        : clusters.stream().sorted().collect(Collectors.joining(" "))));
+        .forEach((network, clusters) ->
+            policies.put(
+                network,
+                clusters.isEmpty()
+                    ? "private"
+                    : clusters.stream().sorted().collect(Collectors.joining(" "))));
     map(out, 1, "policies", policies);
   }
 

@@ -41,11 +41,10 @@ final class EnvironmentValues {
   /** The text with a plain word in place of each reference. */
   String mask(String text) {
     Matcher matcher = REFERENCE.matcher(text);
-    return matcher.replaceAll(
-        match -> {
-          references.add(matcher.toMatchResult());
-          return marker + "_" + (references.size() - 1) + "_";
-        });
+    return matcher.replaceAll(match -> {
+      references.add(matcher.toMatchResult());
+      return marker + "_" + (references.size() - 1) + "_";
+    });
   }
 
   /** Replaces the masks in a tree that was parsed from the masked text. */
@@ -62,10 +61,9 @@ final class EnvironmentValues {
       String text =
           masked
               .matcher(scalar.getValue())
-              .replaceAll(
-                  mask ->
-                      Matcher.quoteReplacement(
-                          value(references.get(Integer.parseInt(mask.group(1))), line)));
+              .replaceAll(mask ->
+                  Matcher.quoteReplacement(
+                      value(references.get(Integer.parseInt(mask.group(1))), line)));
       return new ScalarNode(
           text.isEmpty() ? Tag.NULL : Tag.STR,
           text,

@@ -86,12 +86,11 @@ record FederationReader(Function<Section, @Nullable String> secret, PublicTlsRea
     }
     section
         .map("policies", ValueSyntax.NETWORK, POLICY)
-        .forEach(
-            (network, policy) -> {
-              if (!policy.equals(PUBLIC)) {
-                closed.put(network, policy.equals(PRIVATE) ? Set.of() : Set.copyOf(names(policy)));
-              }
-            });
+        .forEach((network, policy) -> {
+          if (!policy.equals(PUBLIC)) {
+            closed.put(network, policy.equals(PRIVATE) ? Set.of() : Set.copyOf(names(policy)));
+          }
+        });
     return closed;
   }
 

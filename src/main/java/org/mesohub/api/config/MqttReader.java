@@ -82,17 +82,16 @@ final class MqttReader {
                     .filter(any -> FORMATS.contains(name) || isProfile(name, root, folder)));
     for (Section item : root.sections("mqtt")) {
       broker(item, folder, formats)
-          .ifPresent(
-              broker -> {
-                String client = broker.clientId().isEmpty() ? "" : "/" + broker.clientId();
-                if (!sessions.add(client.isEmpty() ? broker.name() : broker.url() + client)) {
-                  item.problem(
-                      "url",
-                      "an earlier entry has the same session; expected one entry with several"
-                          + " subscriptions, or another clientId");
-                }
-                brokers.add(broker);
-              });
+          .ifPresent(broker -> {
+            String client = broker.clientId().isEmpty() ? "" : "/" + broker.clientId();
+            if (!sessions.add(client.isEmpty() ? broker.name() : broker.url() + client)) {
+              item.problem(
+                  "url",
+                  "an earlier entry has the same session; expected one entry with several"
+                      + " subscriptions, or another clientId");
+            }
+            brokers.add(broker);
+          });
     }
     return new MqttSettings(List.copyOf(brokers));
   }
@@ -139,16 +138,15 @@ final class MqttReader {
     listed.forEach(Section::end);
     item.end();
     return Optional.ofNullable(url)
-        .map(
-            to ->
-                new Broker(
-                    to.tls(),
-                    to.address(),
-                    user,
-                    password,
-                    authority,
-                    clientId,
-                    List.copyOf(subscriptions)));
+        .map(to ->
+            new Broker(
+                to.tls(),
+                to.address(),
+                user,
+                password,
+                authority,
+                clientId,
+                List.copyOf(subscriptions)));
   }
 
   private static Subscription subscription(Section item, Path folder, ValueSyntax<String> formats) {

@@ -33,10 +33,9 @@ final class NetworkReader {
     aliases.values().stream()
         .filter(aliases::containsKey)
         .distinct()
-        .forEach(
-            id ->
-                section.problem(
-                    "aliases", "'" + id + "' is an alias and an id; expected ids on the right"));
+        .forEach(id ->
+            section.problem(
+                "aliases", "'" + id + "' is an alias and an id; expected ids on the right"));
 
     Map<String, String> licences = section.map("licences", ValueSyntax.ID, NAME);
     Map<String, NetworkDescription> descriptions = new LinkedHashMap<>();
@@ -81,14 +80,13 @@ final class NetworkReader {
     var described = new LinkedHashMap<>(networks.descriptions());
     described.values().removeIf(one -> one.withLicence("").equals(NetworkDescription.NONE));
     out.append("  descriptions:").append(described.isEmpty() ? " []\n" : "\n");
-    described.forEach(
-        (network, description) -> {
-          EffectiveConfig.line(out, 2, "- network", EffectiveConfig.quoted(network));
-          EffectiveConfig.stated(out, 3, "title", description.title());
-          EffectiveConfig.stated(out, 3, "institution", description.institution());
-          EffectiveConfig.stated(out, 3, "contact", description.contact());
-          EffectiveConfig.stated(out, 3, "citation", description.citation());
-          EffectiveConfig.stated(out, 3, "doi", description.doi());
-        });
+    described.forEach((network, description) -> {
+      EffectiveConfig.line(out, 2, "- network", EffectiveConfig.quoted(network));
+      EffectiveConfig.stated(out, 3, "title", description.title());
+      EffectiveConfig.stated(out, 3, "institution", description.institution());
+      EffectiveConfig.stated(out, 3, "contact", description.contact());
+      EffectiveConfig.stated(out, 3, "citation", description.citation());
+      EffectiveConfig.stated(out, 3, "doi", description.doi());
+    });
   }
 }

@@ -26,12 +26,11 @@ public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
     Map<String, Object> applied = sections(effective);
     var differing = new LinkedHashSet<String>();
     sections(next)
-        .forEach(
-            (key, value) -> {
-              if (!Objects.equals(value, applied.get(key))) {
-                differing.add(key);
-              }
-            });
+        .forEach((key, value) -> {
+          if (!Objects.equals(value, applied.get(key))) {
+            differing.add(key);
+          }
+        });
     if (!Objects.equals(running.mongoUri(), next.mongoUri())) {
       differing.add("mongo"); // its password is not rendered
     }
@@ -108,11 +107,10 @@ public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
 
   private static NodeConfig.Peer withCredentials(NodeConfig.Peer old, List<NodeConfig.Peer> next) {
     return next.stream()
-        .filter(
-            peer ->
-                peer.cluster().equals(old.cluster())
-                    && peer.endpoints().equals(old.endpoints())
-                    && peer.dial() == old.dial())
+        .filter(peer ->
+            peer.cluster().equals(old.cluster())
+                && peer.endpoints().equals(old.endpoints())
+                && peer.dial() == old.dial())
         .findAny()
         .map(peer -> old.withCredentials(peer.token(), peer.tls()))
         .orElse(old);

@@ -98,16 +98,15 @@ final class Section {
   Map<String, String> map(String key, ValueSyntax<String> keyRule, ValueSyntax<String> valueRule) {
     Section inner = section(key);
     var map = new LinkedHashMap<String, String>();
-    inner.values.forEach(
-        (name, node) -> {
-          if (keyRule.parse().apply(name).isEmpty()) {
-            inner.problem(name, "invalid name; expected " + keyRule.expected());
-          }
-          String value = parse(inner.child(name), node, valueRule);
-          if (value != null) {
-            map.put(name, value);
-          }
-        });
+    inner.values.forEach((name, node) -> {
+      if (keyRule.parse().apply(name).isEmpty()) {
+        inner.problem(name, "invalid name; expected " + keyRule.expected());
+      }
+      String value = parse(inner.child(name), node, valueRule);
+      if (value != null) {
+        map.put(name, value);
+      }
+    });
     return map;
   }
 

@@ -109,11 +109,10 @@ public final class SharedKeys {
       contents.put(".folder", ByteString.EMPTY); // it must exist even without profiles
     }
     MessageDigest hash = Sha256.newDigest();
-    contents.forEach(
-        (name, content) -> {
-          hash.update(Sha256.of(name));
-          hash.update(content.asReadOnlyByteBuffer());
-        });
+    contents.forEach((name, content) -> {
+      hash.update(Sha256.of(name));
+      hash.update(content.asReadOnlyByteBuffer());
+    });
     String folder = FILES + "/" + HexFormat.of().formatHex(hash.digest(), 0, 8);
     contents.forEach((name, content) -> result.putFiles(folder + "/" + name, content));
     return isFolder ? folder : folder + "/" + contents.firstKey();

@@ -96,10 +96,8 @@ public record AccessRules(
     whole.retainAll(keptUnread);
     whole.removeAll(granted(peer, Grant.JOINT));
     var copied = new TreeMap<String, Disclosure>();
-    networks.forEach(
-        network ->
-            copied.put(
-                network, whole.contains(network) ? Disclosure.WHOLE : disclosed.of(network)));
+    networks.forEach(network ->
+        copied.put(network, whole.contains(network) ? Disclosure.WHOLE : disclosed.of(network)));
     return new Disclosures(copied, Disclosure.DEFAULT);
   }
 
@@ -143,12 +141,11 @@ public record AccessRules(
 
   private static SortedSet<String> having(Map<String, Set<Grant>> networks, Set<Grant> needed) {
     var having = new TreeSet<String>();
-    networks.forEach(
-        (network, grants) -> {
-          if (grants.containsAll(needed)) {
-            having.add(network);
-          }
-        });
+    networks.forEach((network, grants) -> {
+      if (grants.containsAll(needed)) {
+        having.add(network);
+      }
+    });
     return having;
   }
 
@@ -160,20 +157,18 @@ public record AccessRules(
     var all = new TreeMap<String, Set<Grant>>();
     for (String network : to(peer).among(networks)) {
       var grants = EnumSet.allOf(Grant.class);
-      grants.removeIf(
-          grant ->
-              !switch (grant) {
-                case FORWARD -> beyond.allows(network);
-                case ANONYMOUS -> anonymous.allows(network);
-                case INDOOR, PRIVATE ->
-                    !isForeign(network)
-                        && shared != null
-                        && shared.getOrDefault(network, Set.of()).contains(grant);
-                case COPY, JOINT ->
-                    !isForeign(network)
-                        && (shared == null
-                            || shared.getOrDefault(network, Set.of()).contains(grant));
-              });
+      grants.removeIf(grant ->
+          !switch (grant) {
+            case FORWARD -> beyond.allows(network);
+            case ANONYMOUS -> anonymous.allows(network);
+            case INDOOR, PRIVATE ->
+                !isForeign(network)
+                    && shared != null
+                    && shared.getOrDefault(network, Set.of()).contains(grant);
+            case COPY, JOINT ->
+                !isForeign(network)
+                    && (shared == null || shared.getOrDefault(network, Set.of()).contains(grant));
+          });
       all.put(network, grants);
     }
     return all;

@@ -56,17 +56,16 @@ public final class Contradictions {
             return byIdentity;
           });
     }
-    locationsByName.forEach(
-        (name, byIdentity) -> {
-          if (byIdentity.size() > 1) {
-            var all = new TreeSet<String>();
-            byIdentity.values().forEach(where -> all.add(where.first()));
-            conflicts.add(
-                "%d clusters are named %s: %s. Rows of one may be mistaken for the other's; give each a"
-                        .formatted(byIdentity.size(), name, String.join(", ", all))
-                    + " unique name (cluster.id)");
-          }
-        });
+    locationsByName.forEach((name, byIdentity) -> {
+      if (byIdentity.size() > 1) {
+        var all = new TreeSet<String>();
+        byIdentity.values().forEach(where -> all.add(where.first()));
+        conflicts.add(
+            "%d clusters are named %s: %s. Rows of one may be mistaken for the other's; give each a"
+                    .formatted(byIdentity.size(), name, String.join(", ", all))
+                + " unique name (cluster.id)");
+      }
+    });
   }
 
   private static void findOwnerConflicts(
@@ -79,15 +78,14 @@ public final class Contradictions {
           .owned()
           .forEach(network -> claim(claims, network, announcement.about().cluster()));
     }
-    claims.forEach(
-        (network, clusters) -> {
-          if (clusters.size() > 1) {
-            conflicts.add(
-                "network %s is claimed by %s (owner in their configurations): each prefers its own"
-                        .formatted(network, String.join(" and ", clusters))
-                    + " rows; agree on one");
-          }
-        });
+    claims.forEach((network, clusters) -> {
+      if (clusters.size() > 1) {
+        conflicts.add(
+            "network %s is claimed by %s (owner in their configurations): each prefers its own"
+                    .formatted(network, String.join(" and ", clusters))
+                + " rows; agree on one");
+      }
+    });
   }
 
   private static void claim(Map<String, SortedSet<String>> claims, String network, String cluster) {

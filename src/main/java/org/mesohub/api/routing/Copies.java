@@ -97,15 +97,14 @@ public record Copies(List<Share> shares, @Nullable List<DaysPart> own) {
     if (pairs == null) {
       return;
     }
-    pairs.forEach(
-        (day, networks) -> {
-          SortedSet<String> before = seen.computeIfAbsent(day, added -> new TreeSet<>());
-          for (String network : networks) {
-            if (!before.add(network)) {
-              overlap.computeIfAbsent(day, added -> new TreeSet<>()).add(network);
-            }
-          }
-        });
+    pairs.forEach((day, networks) -> {
+      SortedSet<String> before = seen.computeIfAbsent(day, added -> new TreeSet<>());
+      for (String network : networks) {
+        if (!before.add(network)) {
+          overlap.computeIfAbsent(day, added -> new TreeSet<>()).add(network);
+        }
+      }
+    });
   }
 
   private static SortedMap<Integer, SortedSet<String>> intersect(

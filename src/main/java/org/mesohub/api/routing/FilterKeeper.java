@@ -100,11 +100,10 @@ public final class FilterKeeper {
 
   private void rebuild() {
     filter = DayFilter.empty(Math.max(KEYS_MIN, 2 * keys));
-    days.forEach(
-        (day, networks) -> {
-          filter.add(day);
-          networks.forEach(network -> filter.add(day, network));
-        });
+    days.forEach((day, networks) -> {
+      filter.add(day);
+      networks.forEach(network -> filter.add(day, network));
+    });
     objectDays.forEach(filter::addObjects);
     generation++;
     hasRemovals = false;

@@ -30,15 +30,14 @@ public record Held(
     var complete = new TreeMap<>(days);
     excluded
         .days()
-        .forEach(
-            (day, networks) ->
-                complete.computeIfPresent(
-                    day,
-                    (key, local) -> {
-                      var remaining = new TreeSet<>(local);
-                      remaining.removeAll(networks);
-                      return remaining.isEmpty() ? null : remaining;
-                    }));
+        .forEach((day, networks) ->
+            complete.computeIfPresent(
+                day,
+                (key, local) -> {
+                  var remaining = new TreeSet<>(local);
+                  remaining.removeAll(networks);
+                  return remaining.isEmpty() ? null : remaining;
+                }));
     return new Held(filter, complete);
   }
 }

@@ -43,12 +43,11 @@ public record HeldInPart(
       return owned;
     }
     var all = new HashSet<>(owned);
-    overflowed.forEach(
-        (peer, days) ->
-            days.within(wanted).days().values().stream()
-                .flatMap(Set::stream)
-                .filter(network -> owned.contains(network + "\t" + cluster))
-                .forEach(network -> all.add(network + "\t" + peer)));
+    overflowed.forEach((peer, days) ->
+        days.within(wanted).days().values().stream()
+            .flatMap(Set::stream)
+            .filter(network -> owned.contains(network + "\t" + cluster))
+            .forEach(network -> all.add(network + "\t" + peer)));
     return all;
   }
 

@@ -112,20 +112,18 @@ public record NotedDays(SortedMap<Integer, SortedSet<String>> days) {
   public NotedDays with(SortedMap<Integer, SortedSet<String>> additions) {
     boolean contained =
         additions.entrySet().stream()
-            .allMatch(
-                day ->
-                    days.getOrDefault(day.getKey(), Collections.emptySortedSet())
-                        .containsAll(day.getValue()));
+            .allMatch(day ->
+                days.getOrDefault(day.getKey(), Collections.emptySortedSet())
+                    .containsAll(day.getValue()));
     if (contained) {
       return this;
     }
     var all = new TreeMap<>(days);
-    additions.forEach(
-        (day, networks) -> {
-          var union = new TreeSet<>(all.getOrDefault(day, Collections.emptySortedSet()));
-          union.addAll(networks);
-          all.put(day, union);
-        });
+    additions.forEach((day, networks) -> {
+      var union = new TreeSet<>(all.getOrDefault(day, Collections.emptySortedSet()));
+      union.addAll(networks);
+      all.put(day, union);
+    });
     return new NotedDays(Collections.unmodifiableSortedMap(all));
   }
 
@@ -133,11 +131,10 @@ public record NotedDays(SortedMap<Integer, SortedSet<String>> days) {
   public NotedDays within(Wanted wanted) {
     return isEmpty()
         ? this
-        : filter(
-            (day, network) ->
-                wanted.firstDay() <= day
-                    && day <= wanted.lastDay()
-                    && (wanted.networks() == null || wanted.networks().contains(network)));
+        : filter((day, network) ->
+            wanted.firstDay() <= day
+                && day <= wanted.lastDay()
+                && (wanted.networks() == null || wanted.networks().contains(network)));
   }
 
   /** Returns the subset that a cluster may still hold, according to its current digest. */
@@ -148,14 +145,13 @@ public record NotedDays(SortedMap<Integer, SortedSet<String>> days) {
   /** The pairs of epoch day and network that pass a test; days without any are left out. */
   NotedDays filter(BiPredicate<Integer, String> predicate) {
     var matching = new TreeMap<Integer, SortedSet<String>>();
-    days.forEach(
-        (day, networks) -> {
-          var remaining = new TreeSet<>(networks);
-          remaining.removeIf(network -> !predicate.test(day, network));
-          if (!remaining.isEmpty()) {
-            matching.put(day, remaining);
-          }
-        });
+    days.forEach((day, networks) -> {
+      var remaining = new TreeSet<>(networks);
+      remaining.removeIf(network -> !predicate.test(day, network));
+      if (!remaining.isEmpty()) {
+        matching.put(day, remaining);
+      }
+    });
     return new NotedDays(Collections.unmodifiableSortedMap(matching));
   }
 }

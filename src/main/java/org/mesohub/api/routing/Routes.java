@@ -97,12 +97,11 @@ public record Routes(Map<String, Use> links, Set<String> bypassed) {
     var clusters = new HashSet<String>();
     networks.stream().map(QualifiedName::owner).filter(hops::containsKey).forEach(clusters::add);
     int farthest = clusters.stream().mapToInt(owner -> hops.getOrDefault(owner, 0)).max().orElse(0);
-    hops.forEach(
-        (cluster, distance) -> {
-          if (isPartner && distance < farthest) {
-            clusters.add(cluster);
-          }
-        });
+    hops.forEach((cluster, distance) -> {
+      if (isPartner && distance < farthest) {
+        clusters.add(cluster);
+      }
+    });
     return clusters;
   }
 
@@ -113,12 +112,11 @@ public record Routes(Map<String, Use> links, Set<String> bypassed) {
   /** Returns a copy by which no link reaches the given clusters. */
   public Routes skipping(Collection<String> clusters) {
     var rest = new HashMap<>(links);
-    rest.replaceAll(
-        (peer, use) -> {
-          var reached = new HashSet<>(use.reached);
-          reached.removeAll(clusters);
-          return new Use(reached, use.refused);
-        });
+    rest.replaceAll((peer, use) -> {
+      var reached = new HashSet<>(use.reached);
+      reached.removeAll(clusters);
+      return new Use(reached, use.refused);
+    });
     return new Routes(rest, bypassed);
   }
 

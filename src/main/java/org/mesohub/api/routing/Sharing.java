@@ -41,14 +41,13 @@ public record Sharing(Map<String, ? extends Collection<String>> closed) {
       return this;
     }
     var expanded = new HashMap<String, Collection<String>>();
-    closed.forEach(
-        (network, clusters) -> {
-          var all = new TreeSet<String>(clusters);
-          if (all.remove(PEERS)) {
-            all.addAll(peers);
-          }
-          expanded.put(network, all);
-        });
+    closed.forEach((network, clusters) -> {
+      var all = new TreeSet<String>(clusters);
+      if (all.remove(PEERS)) {
+        all.addAll(peers);
+      }
+      expanded.put(network, all);
+    });
     return new Sharing(expanded);
   }
 
@@ -58,13 +57,12 @@ public record Sharing(Map<String, ? extends Collection<String>> closed) {
       return closed.isEmpty() ? other : this;
     }
     Map<String, Collection<String>> intersection = new HashMap<>(closed);
-    other.closed.forEach(
-        (network, clusters) ->
-            intersection.merge(
-                network,
-                clusters,
-                (a, b) ->
-                    a.stream().filter(b::contains).collect(Collectors.toCollection(TreeSet::new))));
+    other.closed.forEach((network, clusters) ->
+        intersection.merge(
+            network,
+            clusters,
+            (a, b) ->
+                a.stream().filter(b::contains).collect(Collectors.toCollection(TreeSet::new))));
     return new Sharing(intersection);
   }
 
@@ -105,24 +103,22 @@ public record Sharing(Map<String, ? extends Collection<String>> closed) {
   /** The networks that at least one cluster on a path may not read. */
   public SortedSet<String> denied(Collection<String> path) {
     var denied = new TreeSet<String>();
-    closed.forEach(
-        (network, clusters) -> {
-          if (!clusters.containsAll(path)) {
-            denied.add(network);
-          }
-        });
+    closed.forEach((network, clusters) -> {
+      if (!clusters.containsAll(path)) {
+        denied.add(network);
+      }
+    });
     return denied;
   }
 
   /** The networks that a cluster cannot forward: it may not read them, or is their only reader. */
   public SortedSet<String> deniedBeyond(String cluster) {
     var denied = new TreeSet<String>();
-    closed.forEach(
-        (network, clusters) -> {
-          if (!clusters.contains(cluster) || clusters.size() == 1) {
-            denied.add(network);
-          }
-        });
+    closed.forEach((network, clusters) -> {
+      if (!clusters.contains(cluster) || clusters.size() == 1) {
+        denied.add(network);
+      }
+    });
     return denied;
   }
 

@@ -81,29 +81,28 @@ public final class AnswerLines {
     List<SensorRecord> sensors = new ArrayList<>();
     mapping
         .values()
-        .forEach(
-            (reference, column) -> {
-              if (answer.getHeadingsList().stream().anyMatch(reference::equalsIgnoreCase)
-                  && !POSITION.matcher(reference).matches()) {
-                String unit =
-                    answer.getHeadingsList().stream()
-                        .filter(one -> one.startsWith(reference + " ["))
-                        .map(one -> one.substring(reference.length() + 2, one.length() - 1))
-                        .findFirst()
-                        .orElse("");
-                sensors.add(
-                    new SensorRecord(
-                        reference,
-                        unit,
-                        false,
-                        column,
-                        mapping.scales().getOrDefault(reference, BigDecimal.ONE),
-                        0,
-                        SensorRecord.Basis.ANSWERED,
-                        false,
-                        null));
-              }
-            });
+        .forEach((reference, column) -> {
+          if (answer.getHeadingsList().stream().anyMatch(reference::equalsIgnoreCase)
+              && !POSITION.matcher(reference).matches()) {
+            String unit =
+                answer.getHeadingsList().stream()
+                    .filter(one -> one.startsWith(reference + " ["))
+                    .map(one -> one.substring(reference.length() + 2, one.length() - 1))
+                    .findFirst()
+                    .orElse("");
+            sensors.add(
+                new SensorRecord(
+                    reference,
+                    unit,
+                    false,
+                    column,
+                    mapping.scales().getOrDefault(reference, BigDecimal.ONE),
+                    0,
+                    SensorRecord.Basis.ANSWERED,
+                    false,
+                    null));
+          }
+        });
     return sensors;
   }
 
@@ -135,10 +134,8 @@ public final class AnswerLines {
     }
     return of(text).stream()
         .filter(line -> !keys.contains(line.key()))
-        .filter(
-            line ->
-                line.columns().stream()
-                    .noneMatch(name -> settled.contains(heading(name, headings))))
+        .filter(line ->
+            line.columns().stream().noneMatch(name -> settled.contains(heading(name, headings))))
         .map(MappingLine::text)
         .toList();
   }
@@ -192,13 +189,12 @@ public final class AnswerLines {
   public static boolean settles(String text, String reference, List<String> headings) {
     String wanted = heading(reference, headings);
     return of(text).stream()
-        .anyMatch(
-            line ->
-                reference.isEmpty()
-                    ? line.key().matches("time|interval")
-                    : line.assigns()
-                        && line.columns().stream()
-                            .anyMatch(name -> heading(name, headings).equals(wanted)));
+        .anyMatch(line ->
+            reference.isEmpty()
+                ? line.key().matches("time|interval")
+                : line.assigns()
+                    && line.columns().stream()
+                        .anyMatch(name -> heading(name, headings).equals(wanted)));
   }
 
   /** An answer's variable and scale for a heading of another table, if their units agree. */

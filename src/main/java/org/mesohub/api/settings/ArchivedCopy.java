@@ -39,15 +39,14 @@ public record ArchivedCopy(String network, long commit, String owner) {
     var all = new ArrayList<ArchivedCopy>();
     registers
         .startingWith(Sharing.GIVEN)
-        .forEach(
-            (register, networks) ->
-                networks
-                    .bytes()
-                    .toStringUtf8()
-                    .lines()
-                    .flatMap(name -> parse(name).stream())
-                    .filter(copy -> register.equals(Sharing.GIVEN + copy.owner))
-                    .forEach(all::add));
+        .forEach((register, networks) ->
+            networks
+                .bytes()
+                .toStringUtf8()
+                .lines()
+                .flatMap(name -> parse(name).stream())
+                .filter(copy -> register.equals(Sharing.GIVEN + copy.owner))
+                .forEach(all::add));
     if (!all.isEmpty()) { // a partner may have given one of its networks such a name
       Partner.KIND
           .in(registers)

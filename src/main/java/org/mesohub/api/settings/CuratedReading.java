@@ -37,12 +37,10 @@ public final class CuratedReading implements Recall {
     // A profile may give a field another unit in each input, so its fields are changed by row.
     Stream<FieldChanges.Change> ofFields =
         fields.changes().stream()
-            .filter(
-                one ->
-                    key.profile().isEmpty()
-                        && !one.isOfColumn()
-                        && key.headings().stream()
-                            .anyMatch(one.sensor().heading()::equalsIgnoreCase));
+            .filter(one ->
+                key.profile().isEmpty()
+                    && !one.isOfColumn()
+                    && key.headings().stream().anyMatch(one.sensor().heading()::equalsIgnoreCase));
     List<FieldChanges.Change> ofTable = table == null ? List.of() : table.changes().changes();
     Map<List<String>, List<FieldChanges.Change>> byHeading =
         Stream.concat(ofFields, ofTable.stream())
@@ -56,28 +54,25 @@ public final class CuratedReading implements Recall {
             ? List.of()
             : table.sensors(table.lists(stations) ? stations : List.of());
     List<FieldChanges.Change> byRow = new ArrayList<>();
-    byHeading.forEach(
-        (identity, all) -> {
-          SensorRecord first = all.get(0).sensor();
-          var own = new FieldChanges(all, fields.current());
-          List<FieldChanges.Change> latest =
-              own.at(stations.get(0), TimeRange.TIME_END_MICROS - 1).changes();
-          if (!latest.isEmpty()) {
-            SensorRecord now = latest.getLast().sensor();
-            planned.put(identity, now);
-            SensorRecord base =
-                described.stream()
-                    .filter(first::hasHeadingOf)
-                    .findFirst()
-                    .orElse(first.withMeaning(first.former(), BigDecimal.ONE));
-            byRow.add(new FieldChanges.Change("", TimeRange.ALL, base.withFormer(null)));
-          }
-          all.forEach(
-              one ->
-                  byRow.add(
-                      new FieldChanges.Change(
-                          one.station(), one.period(), one.sensor().withFormer(null))));
-        });
+    byHeading.forEach((identity, all) -> {
+      SensorRecord first = all.get(0).sensor();
+      var own = new FieldChanges(all, fields.current());
+      List<FieldChanges.Change> latest =
+          own.at(stations.get(0), TimeRange.TIME_END_MICROS - 1).changes();
+      if (!latest.isEmpty()) {
+        SensorRecord now = latest.getLast().sensor();
+        planned.put(identity, now);
+        SensorRecord base =
+            described.stream()
+                .filter(first::hasHeadingOf)
+                .findFirst()
+                .orElse(first.withMeaning(first.former(), BigDecimal.ONE));
+        byRow.add(new FieldChanges.Change("", TimeRange.ALL, base.withFormer(null)));
+      }
+      all.forEach(one ->
+          byRow.add(
+              new FieldChanges.Change(one.station(), one.period(), one.sensor().withFormer(null))));
+    });
     this.sensors = List.copyOf(planned.values());
     this.changes = fields.plus(byRow);
   }

@@ -102,12 +102,11 @@ public record Names(
   private static Map<String, Set<String>> restrictions(
       Map<String, Set<String>> policies, Map<String, String> aliases) {
     Map<String, Set<String>> restricted = new HashMap<>();
-    policies.forEach(
-        (network, clusters) ->
-            restricted.merge(
-                aliases.getOrDefault(network, network),
-                clusters,
-                (one, other) -> one.stream().filter(other::contains).collect(Collectors.toSet())));
+    policies.forEach((network, clusters) ->
+        restricted.merge(
+            aliases.getOrDefault(network, network),
+            clusters,
+            (one, other) -> one.stream().filter(other::contains).collect(Collectors.toSet())));
     return restricted;
   }
 }

@@ -110,16 +110,15 @@ public record Partner(Map<String, Set<Grant>> shares, Set<String> copies) {
 
   public static Set<Grant> grants(NetworkShare share) {
     var grants = EnumSet.allOf(Grant.class);
-    grants.removeIf(
-        grant ->
-            !switch (grant) {
-              case FORWARD -> share.getForward();
-              case ANONYMOUS -> share.getAnonymous();
-              case COPY -> share.getCopy();
-              case INDOOR -> share.getIndoor();
-              case PRIVATE -> share.getPrivateParts();
-              case JOINT -> share.getJoint();
-            });
+    grants.removeIf(grant ->
+        !switch (grant) {
+          case FORWARD -> share.getForward();
+          case ANONYMOUS -> share.getAnonymous();
+          case COPY -> share.getCopy();
+          case INDOOR -> share.getIndoor();
+          case PRIVATE -> share.getPrivateParts();
+          case JOINT -> share.getJoint();
+        });
     return Collections.unmodifiableSet(grants);
   }
 

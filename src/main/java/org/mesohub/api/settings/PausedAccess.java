@@ -29,13 +29,12 @@ public final class PausedAccess {
     }
     Partner.KIND.in(registers).values().stream()
         .filter(partner -> partner.getPausedSharesCount() > 0)
-        .forEach(
-            partner ->
-                lines.add(
-                    "shares with "
-                        + partner.getCluster()
-                        + ": "
-                        + Partner.describe(partner.getPausedSharesList())));
+        .forEach(partner ->
+            lines.add(
+                "shares with "
+                    + partner.getCluster()
+                    + ": "
+                    + Partner.describe(partner.getPausedSharesList())));
     return lines;
   }
 
@@ -44,10 +43,9 @@ public final class PausedAccess {
     // A publication is stored under the name that its network had then.
     var current = new TreeMap<String, T>();
     kind.in(registers)
-        .forEach(
-            (name, value) ->
-                current.put(
-                    value instanceof NameSetting ? former.getOrDefault(name, name) : name, value));
+        .forEach((name, value) ->
+            current.put(
+                value instanceof NameSetting ? former.getOrDefault(name, name) : name, value));
     return kind.backup().describe(current);
   }
 
@@ -84,10 +82,9 @@ public final class PausedAccess {
       Settings settings, Settings.Kind<T> paused, Settings.Kind<T> active) {
     settings
         .all(paused)
-        .forEach(
-            (name, value) -> {
-              settings.update(active, name, old -> old == null ? value : old);
-              settings.update(paused, name, old -> null);
-            });
+        .forEach((name, value) -> {
+          settings.update(active, name, old -> old == null ? value : old);
+          settings.update(paused, name, old -> null);
+        });
   }
 }

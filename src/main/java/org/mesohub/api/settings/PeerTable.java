@@ -171,10 +171,8 @@ public record PeerTable(Map<String, Entry> entries) {
   public SortedSet<String> readers(Collection<String> callers) {
     var readers = new TreeSet<>(callers);
     readers.addAll(names(Entry::isPartner));
-    readers.removeIf(
-        name ->
-            get(name).connection != Connection.NONE
-                || (get(name).isRemoved && !get(name).isPartner()));
+    readers.removeIf(name ->
+        get(name).connection != Connection.NONE || (get(name).isRemoved && !get(name).isPartner()));
     return readers;
   }
 }

@@ -139,11 +139,10 @@ public record RecordedTable(
     // A station that has settled a heading for itself may have earlier values under its own name.
     return Stream.concat(
             shared.stream()
-                .filter(
-                    one ->
-                        own.isEmpty()
-                            || !one.basis().decides()
-                            || own.stream().anyMatch(one::agreesWith)),
+                .filter(one ->
+                    own.isEmpty()
+                        || !one.basis().decides()
+                        || own.stream().anyMatch(one::agreesWith)),
             own.stream())
         .toList();
   }
@@ -189,14 +188,13 @@ public record RecordedTable(
     if (isFull() || stored.getHasUnlisted()) {
       own.putIfAbsent("", shared);
     }
-    own.replaceAll(
-        (id, name) ->
-            name.isEmpty()
-                ? ""
-                : TimeExpression.zone(name)
-                    .filter(zone -> !zone.normalized().equals(ZoneOffset.UTC))
-                    .map(ZoneId::getId)
-                    .orElse(""));
+    own.replaceAll((id, name) ->
+        name.isEmpty()
+            ? ""
+            : TimeExpression.zone(name)
+                .filter(zone -> !zone.normalized().equals(ZoneOffset.UTC))
+                .map(ZoneId::getId)
+                .orElse(""));
     return own;
   }
 
@@ -217,12 +215,11 @@ public record RecordedTable(
   public List<Made> made(Predicate<StoredSensors.Change> wanted) {
     return stored.getEntriesList().stream()
         .filter(entry -> entry.hasChange() && wanted.test(entry.getChange()))
-        .flatMap(
-            entry ->
-                changes(
-                        entry,
-                        new TimeRange(entry.getChange().getFromUs(), entry.getChange().getToUs()))
-                    .map(change -> new Made(change, entry.getChange())))
+        .flatMap(entry ->
+            changes(
+                    entry,
+                    new TimeRange(entry.getChange().getFromUs(), entry.getChange().getToUs()))
+                .map(change -> new Made(change, entry.getChange())))
         .toList();
   }
 
@@ -233,9 +230,8 @@ public record RecordedTable(
    */
   public List<SensorRecord> given(SensorRecord heading, String station, boolean ofBareValues) {
     return stored.getEntriesList().stream()
-        .filter(
-            entry ->
-                entry.hasChange() && !(ofBareValues && entry.getChange().getIsStoredWithValues()))
+        .filter(entry ->
+            entry.hasChange() && !(ofBareValues && entry.getChange().getIsStoredWithValues()))
         .filter(entry -> entry.getStationsCount() == 0 || isOwn(entry, List.of(station)))
         .sorted(Comparator.comparing(entry -> !entry.getChange().getUndone()))
         .flatMap(entry -> entry.getSensorsList().stream())
@@ -251,11 +247,10 @@ public record RecordedTable(
         made.isEmpty()
             ? List.of()
             : differences().stream()
-                .filter(
-                    one ->
-                        one.sensor().basis().decides()
-                            && made.stream()
-                                .anyMatch(change -> change.sensor().hasHeadingOf(one.sensor())))
+                .filter(one ->
+                    one.sensor().basis().decides()
+                        && made.stream()
+                            .anyMatch(change -> change.sensor().hasHeadingOf(one.sensor())))
                 .toList();
     return new FieldChanges(own, current).plus(made);
   }
@@ -265,10 +260,9 @@ public record RecordedTable(
         entry.getStationsCount() == 0
             ? Stream.of("")
             : entry.getStationsList().stream().filter(id -> !id.isEmpty()).map(current);
-    return stations.flatMap(
-        id ->
-            entry.getSensorsList().stream()
-                .map(one -> new FieldChanges.Change(id, period, SensorCodec.read(one))));
+    return stations.flatMap(id ->
+        entry.getSensorsList().stream()
+            .map(one -> new FieldChanges.Change(id, period, SensorCodec.read(one))));
   }
 
   /** The ids of the puts that have corrected the values of some stations, and are in force. */
@@ -297,19 +291,17 @@ public record RecordedTable(
                 .count()
             > 1
         && stored.getEntriesList().stream()
-            .anyMatch(
-                entry ->
-                    !entry.hasChange()
-                        && isOwn(entry, List.of(station))
-                        && (entry.getSensorsCount() > 0 || differsInSettings(entry)));
+            .anyMatch(entry ->
+                !entry.hasChange()
+                    && isOwn(entry, List.of(station))
+                    && (entry.getSensorsCount() > 0 || differsInSettings(entry)));
   }
 
   private boolean differsInSettings(StoredSensors.Entry entry) {
     Map<String, String> usual = settings(List.of());
     return entry.getSettingsMap().entrySet().stream()
-        .anyMatch(
-            one ->
-                !one.getKey().startsWith("#")
-                    && !one.getValue().equals(usual.getOrDefault(one.getKey(), "")));
+        .anyMatch(one ->
+            !one.getKey().startsWith("#")
+                && !one.getValue().equals(usual.getOrDefault(one.getKey(), "")));
   }
 }

@@ -96,11 +96,10 @@ public final class RememberedAnswers {
     return found.stream()
         .filter(one -> one.getHeadingsList().equals(headings))
         .findFirst()
-        .or(
-            () ->
-                found.stream()
-                    .filter(one -> !AnswerLines.isPositional(one.getLinesList().toString()))
-                    .findFirst());
+        .or(() ->
+            found.stream()
+                .filter(one -> !AnswerLines.isPositional(one.getLinesList().toString()))
+                .findFirst());
   }
 
   /** The lines for some headings; without headings, those for all fields of senders. */
@@ -119,11 +118,10 @@ public final class RememberedAnswers {
       require(scope, network);
     }
     return all.get().stream()
-        .filter(
-            one ->
-                network.isEmpty()
-                    ? permits(scope, one.getNetwork())
-                    : isSame(one.getNetwork(), network))
+        .filter(one ->
+            network.isEmpty()
+                ? permits(scope, one.getNetwork())
+                : isSame(one.getNetwork(), network))
         .map(one -> one.toBuilder().setNetwork(canonical.apply(one.getNetwork())).build())
         .toList();
   }

@@ -216,12 +216,11 @@ public final class SensorStore implements SensorRecords {
               ? table.stored.getEntriesList()
               : List.<StoredSensors.Entry>of()) {
         entry.getSensorsList().stream()
-            .filter(
-                one ->
-                    !entry.getChange().getUndone()
-                        && (one.getHeading().equalsIgnoreCase(heading)
-                            || CustomNames.of(one.getHeading().replaceFirst("\\s*[(\\[].*", ""))
-                                .equalsIgnoreCase(heading)))
+            .filter(one ->
+                !entry.getChange().getUndone()
+                    && (one.getHeading().equalsIgnoreCase(heading)
+                        || CustomNames.of(one.getHeading().replaceFirst("\\s*[(\\[].*", ""))
+                            .equalsIgnoreCase(heading)))
             .map(one -> SensorCodec.read(one).untimed())
             .filter(column -> column != null && !column.variable().equals(heading))
             .forEach(column -> variables.add(Objects.requireNonNull(column).variable()));
@@ -257,11 +256,10 @@ public final class SensorStore implements SensorRecords {
       String network = network(table);
       table
           .localZones()
-          .forEach(
-              (id, zone) ->
-                  new StationKey(network, id)
-                      .forms()
-                      .forEach(form -> zones.merge(form, zone, ImpliedZones::either)));
+          .forEach((id, zone) ->
+              new StationKey(network, id)
+                  .forms()
+                  .forEach(form -> zones.merge(form, zone, ImpliedZones::either)));
     }
     Set<String> open =
         zones.entrySet().stream()
@@ -282,12 +280,10 @@ public final class SensorStore implements SensorRecords {
   public List<HeldField> unrecorded(List<HeldField> sent) {
     Map<StationKey, Set<Column>> recorded = sent.isEmpty() ? Map.of() : held(network -> true);
     return sent.stream()
-        .filter(
-            one ->
-                !recorded
-                    .getOrDefault(
-                        present(one.station().network(), one.station().station()), Set.of())
-                    .contains(one.column()))
+        .filter(one ->
+            !recorded
+                .getOrDefault(present(one.station().network(), one.station().station()), Set.of())
+                .contains(one.column()))
         .filter(one -> one.column().equals(SensorCodec.column(SensorCodec.label(one.column()))))
         .toList();
   }
@@ -345,21 +341,19 @@ public final class SensorStore implements SensorRecords {
   private RecordedTable exact(String network, List<String> headings, String profile) {
     String name = canonical.apply(network);
     return tables(network).stream()
-        .filter(
-            one ->
-                one.stored().getProfile().equals(profile)
-                    && (one.hasHeadings(headings) || (one.isField() && one.share(headings) == 1)))
+        .filter(one ->
+            one.stored().getProfile().equals(profile)
+                && (one.hasHeadings(headings) || (one.isField() && one.share(headings) == 1)))
         .findFirst()
-        .orElseGet(
-            () ->
-                new RecordedTable(
-                    RememberedAnswer.newBuilder()
-                        .setId(RememberedAnswers.id(name + profile, headings))
-                        .setNetwork(name)
-                        .addAllHeadings(headings)
-                        .build(),
-                    StoredSensors.getDefaultInstance(),
-                    current(network)));
+        .orElseGet(() ->
+            new RecordedTable(
+                RememberedAnswer.newBuilder()
+                    .setId(RememberedAnswers.id(name + profile, headings))
+                    .setNetwork(name)
+                    .addAllHeadings(headings)
+                    .build(),
+                StoredSensors.getDefaultInstance(),
+                current(network)));
   }
 
   /**
@@ -444,16 +438,13 @@ public final class SensorStore implements SensorRecords {
     return tables(station.network()).stream()
         .flatMap(table -> table.made().stream())
         .map(RecordedTable.Made::change)
-        .filter(
-            change ->
-                owners.contains(change.station())
-                    && (change.concerns(stored) || change.isOfColumn()))
+        .filter(change ->
+            owners.contains(change.station()) && (change.concerns(stored) || change.isOfColumn()))
         .map(change -> change.sensor().withTableSeconds(stored.column().intervalSeconds()))
-        .anyMatch(
-            sensor ->
-                stored.column().equals(sensor.column())
-                    && (sensor.scale().compareTo(stored.factor()) == 0
-                        || !sensor.heading().equalsIgnoreCase(stored.heading())));
+        .anyMatch(sensor ->
+            stored.column().equals(sensor.column())
+                && (sensor.scale().compareTo(stored.factor()) == 0
+                    || !sensor.heading().equalsIgnoreCase(stored.heading())));
   }
 
   /** By the id of each put that corrected values, whether its records are undone. */
@@ -547,11 +538,10 @@ public final class SensorStore implements SensorRecords {
           }
           List<StoredSensors.Held> held =
               next.getHeldList().stream()
-                  .filter(
-                      one ->
-                          !(headings.test(latest.answer().getHeadings(0))
-                              && (station.isEmpty()
-                                  || latest.current().apply(one.getStation()).equals(station))))
+                  .filter(one ->
+                      !(headings.test(latest.answer().getHeadings(0))
+                          && (station.isEmpty()
+                              || latest.current().apply(one.getStation()).equals(station))))
                   .toList();
           removed.addAndGet(next.getHeldCount() - held.size());
           next.clearHeld().addAllHeld(held);

@@ -125,17 +125,16 @@ public final class Settings {
     String register = kind.register(name);
     var former = new AtomicReference<@Nullable T>();
     boolean done =
-        Optimistic.retry(
-            () -> {
-              Registers.Value stored = catalogue.confirmed().registers().get(register);
-              former.set(stored == null ? null : kind.parse(stored));
-              T next = change.apply(former.get());
-              return Objects.equals(next, former.get())
-                  || set(
-                      register,
-                      stored == null ? 0 : stored.version(),
-                      next == null ? ByteString.EMPTY : next.toByteString());
-            });
+        Optimistic.retry(() -> {
+          Registers.Value stored = catalogue.confirmed().registers().get(register);
+          former.set(stored == null ? null : kind.parse(stored));
+          T next = change.apply(former.get());
+          return Objects.equals(next, former.get())
+              || set(
+                  register,
+                  stored == null ? 0 : stored.version(),
+                  next == null ? ByteString.EMPTY : next.toByteString());
+        });
     if (!done) {
       throw ApiException.unavailable(
           register + " is being changed concurrently; nothing was changed, try again");

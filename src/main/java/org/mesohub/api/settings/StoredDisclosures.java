@@ -60,13 +60,12 @@ public final class StoredDisclosures {
   public static Disclosures of(Registers registers, Map<String, String> aliases) {
     var chosen = new HashMap<String, Disclosure>();
     KIND.in(registers)
-        .forEach(
-            (name, stored) -> {
-              String network = aliases.getOrDefault(name, name);
-              if (network.equals(name) || !chosen.containsKey(network)) {
-                chosen.put(network, read(stored));
-              }
-            });
+        .forEach((name, stored) -> {
+          String network = aliases.getOrDefault(name, name);
+          if (network.equals(name) || !chosen.containsKey(network)) {
+            chosen.put(network, read(stored));
+          }
+        });
     return new Disclosures(chosen, Disclosure.DEFAULT);
   }
 

@@ -44,10 +44,9 @@ final class SupersededChanges {
     Column column = sensor.untimed();
     List<StoredSensors.Entry> successors =
         later.stream()
-            .filter(
-                one ->
-                    one.getSensorsList().stream()
-                        .anyMatch(other -> sensor.hasHeadingOf(SensorCodec.read(other))))
+            .filter(one ->
+                one.getSensorsList().stream()
+                    .anyMatch(other -> sensor.hasHeadingOf(SensorCodec.read(other))))
             .toList();
     boolean isSuperseded =
         successors.size() >= REVERTIBLE_MAX
@@ -57,11 +56,10 @@ final class SupersededChanges {
         (entry.getChange().getIsStoredWithValues()
                 && (column == null || column.intervalSeconds() == 0))
             || successors.stream()
-                .anyMatch(
-                    one ->
-                        one.getSensorsList().contains(stored)
-                            && one.getChange().getIsStoredWithValues()
-                                == entry.getChange().getIsStoredWithValues());
+                .anyMatch(one ->
+                    one.getSensorsList().contains(stored)
+                        && one.getChange().getIsStoredWithValues()
+                            == entry.getChange().getIsStoredWithValues());
     return !(isSuperseded && isKnownWithout);
   }
 

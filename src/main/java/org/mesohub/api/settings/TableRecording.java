@@ -65,16 +65,14 @@ public final class TableRecording {
               || (!replaces
                   && similar.lists(stations)
                   && sensors.stream()
-                      .anyMatch(
-                          one ->
-                              one.basis() == Basis.ANSWERED
-                                  && recorded.stream()
-                                      .anyMatch(
-                                          old ->
-                                              old.hasHeadingOf(one)
-                                                  && old.basis().decides()
-                                                  && !old.isProvisional()
-                                                  && !old.agreesWith(one)))));
+                      .anyMatch(one ->
+                          one.basis() == Basis.ANSWERED
+                              && recorded.stream()
+                                  .anyMatch(old ->
+                                      old.hasHeadingOf(one)
+                                          && old.basis().decides()
+                                          && !old.isProvisional()
+                                          && !old.agreesWith(one)))));
     }
   }
 
@@ -100,12 +98,11 @@ public final class TableRecording {
       next.clearEntries()
           .addAllEntries(
               table.stored().getEntriesList().stream()
-                  .filter(
-                      entry ->
-                          entry.hasChange()
-                              || !(entry.getStationsCount() == 0
-                                  ? isSole
-                                  : table.isOwn(entry, put.stations)))
+                  .filter(entry ->
+                      entry.hasChange()
+                          || !(entry.getStationsCount() == 0
+                              ? isSole
+                              : table.isOwn(entry, put.stations)))
                   .toList());
     }
     this.before = new RecordedTable(table.answer(), next.build(), table.current());
@@ -211,12 +208,11 @@ public final class TableRecording {
     // The station's own record of the heading would hide the network's.
     boolean hasOwn =
         before.stored().getEntriesList().stream()
-            .anyMatch(
-                entry ->
-                    !entry.hasChange()
-                        && before.isOwn(entry, put.stations)
-                        && entry.getSensorsList().stream()
-                            .anyMatch(one -> one.getHeading().equalsIgnoreCase(sensor.heading())));
+            .anyMatch(entry ->
+                !entry.hasChange()
+                    && before.isOwn(entry, put.stations)
+                    && entry.getSensorsList().stream()
+                        .anyMatch(one -> one.getHeading().equalsIgnoreCase(sensor.heading())));
     StoredSensors.Entry.Builder entry = entry(forNetwork && !hasOwn);
     for (int i = entry.getSensorsCount() - 1; i >= 0; i--) {
       if (entry.getSensors(i).getHeading().equalsIgnoreCase(sensor.heading())) {
@@ -248,23 +244,22 @@ public final class TableRecording {
 
   private void addSettings() {
     Map<String, String> recorded = before.settings(put.stations);
-    put.settings.forEach(
-        (subject, value) -> {
-          String old = recorded.get(subject);
-          if (old == null
-              || (!old.equals(value) && (!isListed || put.replaces || subject.startsWith("#")))) {
-            entry(
-                    isSole
-                        && (old == null || old.equals(before.settings(List.of()).get(subject)))
-                        && !isOverridden(subject))
-                .putSettings(subject, value);
-            if (old != null && isListed && !subject.startsWith("#")) {
-              replaced.putSettings(subject, old);
-            }
-          } else if (!old.equals(value)) {
-            notices.add(PutCode.SETTING_DIFFERS.of(value, old));
-          }
-        });
+    put.settings.forEach((subject, value) -> {
+      String old = recorded.get(subject);
+      if (old == null
+          || (!old.equals(value) && (!isListed || put.replaces || subject.startsWith("#")))) {
+        entry(
+                isSole
+                    && (old == null || old.equals(before.settings(List.of()).get(subject)))
+                    && !isOverridden(subject))
+            .putSettings(subject, value);
+        if (old != null && isListed && !subject.startsWith("#")) {
+          replaced.putSettings(subject, old);
+        }
+      } else if (!old.equals(value)) {
+        notices.add(PutCode.SETTING_DIFFERS.of(value, old));
+      }
+    });
     if (!isListed && !before.isFull()) {
       recorded.keySet().stream()
           .filter(subject -> !put.settings.containsKey(subject))

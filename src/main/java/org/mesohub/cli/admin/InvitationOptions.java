@@ -34,10 +34,9 @@ final class InvitationOptions {
         : Units.duration(expires)
             .map(Duration::toSeconds)
             .filter(value -> value > 0)
-            .orElseThrow(
-                () ->
-                    CliException.usage(
-                        "--expires '" + expires + "': expected a duration such as 30m or 7d"));
+            .orElseThrow(() ->
+                CliException.usage(
+                    "--expires '" + expires + "': expected a duration such as 30m or 7d"));
   }
 
   static int print(IssuedSecret issued, Console console) {

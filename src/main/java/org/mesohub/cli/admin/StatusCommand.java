@@ -118,11 +118,10 @@ public final class StatusCommand extends ClientCommand {
       peer.getBehindList().stream()
           .filter(other -> !other.getQuiet())
           .filter(other -> other.getConfirmedMs() < 0 || other.getConfirmedMs() > SILENT_MS)
-          .forEach(
-              other ->
-                  down.put(
-                      other.getCluster(),
-                      "behind " + peer.getCluster() + ", " + silence(other.getConfirmedMs())));
+          .forEach(other ->
+              down.put(
+                  other.getCluster(),
+                  "behind " + peer.getCluster() + ", " + silence(other.getConfirmedMs())));
     }
     for (PeerStatus peer : peers) {
       down.remove(peer.getCluster());

@@ -186,11 +186,10 @@ public final class BackupCommand extends ClientCommand {
   private static long bytesPerSecond(String rate) {
     return Units.size(rate)
         .filter(bytes -> bytes >= BackupStream.RATE_MIN)
-        .orElseThrow(
-            () ->
-                CliException.usage(
-                    "--rate %s: expected a size of at least %s, such as 20MiB"
-                        .formatted(rate, Units.formatSize(BackupStream.RATE_MIN))));
+        .orElseThrow(() ->
+            CliException.usage(
+                "--rate %s: expected a size of at least %s, such as 20MiB"
+                    .formatted(rate, Units.formatSize(BackupStream.RATE_MIN))));
   }
 
   private int save(NodeClient client, Path target) throws IOException {
@@ -441,10 +440,9 @@ public final class BackupCommand extends ClientCommand {
       copy.fetch(copy.chunks().keySet().iterator(), bytesPerSecond, restore::chunk);
       copy.end();
       RestoreResponse restored = RestoreCommand.finish(restore);
-      meter.aside(
-          () ->
-              console.report(
-                  RestoreCommand.text(copy.header().getCommit(), restored, String.valueOf(to))));
+      meter.aside(() ->
+          console.report(
+              RestoreCommand.text(copy.header().getCommit(), restored, String.valueOf(to))));
       meter.aside(() -> reportLeftOut(copy.header()));
     }
   }

@@ -79,20 +79,19 @@ final class BackupStream implements AutoCloseable {
         client.await(
             client
                 .<BackupRequest, BackupResponse>open(BackupServiceGrpcClient.Backup)
-                .compose(
-                    request -> {
-                      Future<Begun> answering =
-                          ResponseReader.answering(client, request)
-                              .map(answers -> new Begun(request, answers));
-                      request.write(
-                          BackupRequest.newBuilder()
-                              .setBegin(
-                                  BackupBegin.newBuilder()
-                                      .setSkipDamaged(skipDamaged)
-                                      .setWithSecrets(withSecrets))
-                              .build());
-                      return answering;
-                    }),
+                .compose(request -> {
+                  Future<Begun> answering =
+                      ResponseReader.answering(client, request)
+                          .map(answers -> new Begun(request, answers));
+                  request.write(
+                      BackupRequest.newBuilder()
+                          .setBegin(
+                              BackupBegin.newBuilder()
+                                  .setSkipDamaged(skipDamaged)
+                                  .setWithSecrets(withSecrets))
+                          .build());
+                  return answering;
+                }),
             skipDamaged ? RepairCommand.PATIENCE : client.silenceMax());
     return new BackupStream(begun.request(), begun.answers());
   }

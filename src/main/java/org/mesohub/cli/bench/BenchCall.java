@@ -75,16 +75,15 @@ public final class BenchCall {
   <Q, R> Future<GrpcClientRequest<Q, R>> open(ServiceMethod<R, Q> method) {
     return client
         .<Q, R>open(method)
-        .compose(
-            opened -> {
-              long left = leftMillis();
-              if (left <= 0) {
-                opened.cancel();
-                return Future.failedFuture(late());
-              }
-              request = opened.timeout(left, TimeUnit.MILLISECONDS);
-              return Future.succeededFuture(opened);
-            });
+        .compose(opened -> {
+          long left = leftMillis();
+          if (left <= 0) {
+            opened.cancel();
+            return Future.failedFuture(late());
+          }
+          request = opened.timeout(left, TimeUnit.MILLISECONDS);
+          return Future.succeededFuture(opened);
+        });
   }
 
   /** The last of the answers to a request. */
@@ -95,52 +94,48 @@ public final class BenchCall {
   /** A call with one request and one answer. */
   <Q, R> Future<R> unary(ServiceMethod<R, Q> method, Q message) {
     return this.<Q, R>open(method)
-        .compose(
-            opened -> {
-              Future<R> answer = answer(opened);
-              opened.end(message);
-              return answer;
-            });
+        .compose(opened -> {
+          Future<R> answer = answer(opened);
+          opened.end(message);
+          return answer;
+        });
   }
 
   /** A call with one request whose answers are read to their end; gives the sum over them. */
   public <Q, R> Future<Long> stream(
       ServiceMethod<R, Q> method, Q message, ToLongFunction<R> moved) {
     return this.<Q, R>open(method)
-        .compose(
-            opened -> {
-              // Listens before anything is sent: who comes later misses what has arrived.
-              Future<Long> sum =
-                  opened
-                      .response()
-                      .recover(e -> Future.failedFuture(client.lost(e)))
-                      .compose(response -> sum(response, moved));
-              opened.end(message);
-              return sum;
-            });
+        .compose(opened -> {
+          // Listens before anything is sent: who comes later misses what has arrived.
+          Future<Long> sum =
+              opened
+                  .response()
+                  .recover(e -> Future.failedFuture(client.lost(e)))
+                  .compose(response -> sum(response, moved));
+          opened.end(message);
+          return sum;
+        });
   }
 
   private <R> Future<Long> sum(GrpcClientResponse<?, R> response, ToLongFunction<R> moved) {
     Promise<Long> promise = Promise.promise();
     long[] total = new long[1];
-    response.handler(
-        message -> {
-          try {
-            total[0] += moved.applyAsLong(message);
-          } catch (CallException e) {
-            promise.tryFail(e);
-          }
-        });
+    response.handler(message -> {
+      try {
+        total[0] += moved.applyAsLong(message);
+      } catch (CallException e) {
+        promise.tryFail(e);
+      }
+    });
     response.exceptionHandler(e -> promise.tryFail(client.lost(e)));
-    response.endHandler(
-        end -> {
-          CallException failure = client.failure(response);
-          if (failure == null) {
-            promise.tryComplete(total[0]);
-          } else {
-            promise.tryFail(failure);
-          }
-        });
+    response.endHandler(end -> {
+      CallException failure = client.failure(response);
+      if (failure == null) {
+        promise.tryComplete(total[0]);
+      } else {
+        promise.tryFail(failure);
+      }
+    });
     return promise.future();
   }
 }

@@ -303,19 +303,14 @@ public final class BenchCommand extends ClientCommand {
     return Units.size(objectSize)
         .filter(size -> size <= OBJECT_BYTES_MAX)
         .map(Long::intValue)
-        .orElseThrow(
-            () ->
-                CliException.usage(
-                    "--object-size '"
-                        + objectSize
-                        + "': expected a size such as 256KiB, up to 64MiB"));
+        .orElseThrow(() ->
+            CliException.usage(
+                "--object-size '" + objectSize + "': expected a size such as 256KiB, up to 64MiB"));
   }
 
   private static Duration duration(String option, String text) {
     return Units.duration(text)
-        .orElseThrow(
-            () ->
-                CliException.usage(
-                    option + " '" + text + "': expected a duration such as 30s or 5m"));
+        .orElseThrow(() ->
+            CliException.usage(option + " '" + text + "': expected a duration such as 30s or 5m"));
   }
 }

@@ -62,25 +62,24 @@ final class BenchObjects {
     random.nextBytes(content);
     String id = folder + "/" + sequence++;
     return call.<PutObjectRequest, PutObjectResponse>open(ObjectServiceGrpcClient.Put)
-        .compose(
-            request -> {
-              Future<PutObjectResponse> stored = call.answer(request);
-              request.write(
-                  PutObjectRequest.newBuilder()
-                      .setHeader(PutObjectHeader.newBuilder().setId(id).setSize(bytes))
-                      .build());
-              for (int from = 0; from < bytes; from += TreeHash.BLOCK_BYTES) {
-                ByteString piece =
-                    UnsafeByteOperations.unsafeWrap(
-                        content, from, Math.min(TreeHash.BLOCK_BYTES, bytes - from));
-                request.write(PutObjectRequest.newBuilder().setData(piece).build());
-              }
-              request.end(
-                  PutObjectRequest.newBuilder()
-                      .setCommit(PutObjectCommit.getDefaultInstance())
-                      .build());
-              return stored;
-            })
+        .compose(request -> {
+          Future<PutObjectResponse> stored = call.answer(request);
+          request.write(
+              PutObjectRequest.newBuilder()
+                  .setHeader(PutObjectHeader.newBuilder().setId(id).setSize(bytes))
+                  .build());
+          for (int from = 0; from < bytes; from += TreeHash.BLOCK_BYTES) {
+            ByteString piece =
+                UnsafeByteOperations.unsafeWrap(
+                    content, from, Math.min(TreeHash.BLOCK_BYTES, bytes - from));
+            request.write(PutObjectRequest.newBuilder().setData(piece).build());
+          }
+          request.end(
+              PutObjectRequest.newBuilder()
+                  .setCommit(PutObjectCommit.getDefaultInstance())
+                  .build());
+          return stored;
+        })
         .map(answer -> answer.getObject().getSize());
   }
 

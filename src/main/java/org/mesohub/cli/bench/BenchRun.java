@@ -68,19 +68,18 @@ final class BenchRun {
     BenchMix.Op op = mix.pick(random);
     new BenchCall(client, dueNanos, patience)
         .run(operations, op)
-        .onComplete(
-            result -> {
-              endNanos = System.nanoTime();
-              if (dueNanos - countFromNanos >= 0) {
-                if (result.succeeded()) {
-                  stats.success(op, endNanos - dueNanos, result.result());
-                } else {
-                  stats.failure(op, status(result.cause()));
-                }
-              }
-              // Not from within: a start that fails at once would recurse.
-              vertx.runOnContext(v -> schedule.finished(this::begin));
-            });
+        .onComplete(result -> {
+          endNanos = System.nanoTime();
+          if (dueNanos - countFromNanos >= 0) {
+            if (result.succeeded()) {
+              stats.success(op, endNanos - dueNanos, result.result());
+            } else {
+              stats.failure(op, status(result.cause()));
+            }
+          }
+          // Not from within: a start that fails at once would recurse.
+          vertx.runOnContext(v -> schedule.finished(this::begin));
+        });
   }
 
   private static String status(Throwable e) {

@@ -110,17 +110,16 @@ final class BenchStats {
     failures.forEach((what, times) -> line(out, "  %,d x %s", times, what));
     var table = new TextTable(true);
     table.row("ms from due to done", "count", "p50", "p90", "p95", "p99", "p99.9", "max");
-    latencies.forEach(
-        (series, histogram) -> {
-          var cells = new String[2 + PERCENTILES.length];
-          cells[0] = series;
-          cells[1] = Long.toString(histogram.getTotalCount());
-          for (int i = 0; i < PERCENTILES.length; i++) {
-            double millis = histogram.getValueAtPercentile(PERCENTILES[i]) / NANOS_PER_MILLI;
-            cells[2 + i] = String.format(Locale.ROOT, "%.2f", millis);
-          }
-          table.row(cells);
-        });
+    latencies.forEach((series, histogram) -> {
+      var cells = new String[2 + PERCENTILES.length];
+      cells[0] = series;
+      cells[1] = Long.toString(histogram.getTotalCount());
+      for (int i = 0; i < PERCENTILES.length; i++) {
+        double millis = histogram.getValueAtPercentile(PERCENTILES[i]) / NANOS_PER_MILLI;
+        cells[2 + i] = String.format(Locale.ROOT, "%.2f", millis);
+      }
+      table.row(cells);
+    });
     return out.append(table.render()).toString();
   }
 

@@ -27,13 +27,12 @@ final class LatencyLog {
       log.outputComment("[latencies in ns from when a request was due]");
       log.outputStartTime(startMillis);
       log.outputLegend();
-      series.forEach(
-          (name, histogram) -> {
-            histogram.setTag(name);
-            histogram.setStartTimeStamp(startMillis);
-            histogram.setEndTimeStamp(endMillis);
-            log.outputIntervalHistogram(histogram);
-          });
+      series.forEach((name, histogram) -> {
+        histogram.setTag(name);
+        histogram.setStartTimeStamp(startMillis);
+        histogram.setEndTimeStamp(endMillis);
+        log.outputIntervalHistogram(histogram);
+      });
       if (out.checkError()) {
         throw new IOException("cannot write " + file);
       }

@@ -75,14 +75,12 @@ public final class LegacyBenchCalls implements BenchCalls {
         client.call(
             CommunicationServiceGrpcClient.getUniqueDateIds, EmptyRequest.getDefaultInstance());
     told.getDatesList()
-        .forEach(
-            date ->
-                days.add(
-                    LocalDate.parse(
-                                date.getDate().replaceAll("\\D", ""),
-                                DateTimeFormatter.BASIC_ISO_DATE)
-                            .toEpochDay()
-                        * Day.MICROS));
+        .forEach(date ->
+            days.add(
+                LocalDate.parse(
+                            date.getDate().replaceAll("\\D", ""), DateTimeFormatter.BASIC_ISO_DATE)
+                        .toEpochDay()
+                    * Day.MICROS));
     var found = new TreeSet<String>();
     for (int hour = 0; hour < HOURS_PER_DAY && found.isEmpty() && !days.isEmpty(); hour++) {
       long from = days.get(0) + hour * MICROS_PER_HOUR;

@@ -34,13 +34,12 @@ record NativeBenchCalls(
     PutRequest header = PutRequest.newBuilder().setHeader(rows.header()).build();
     PutRequest batch = PutRequest.newBuilder().setBatch(rows.batch()).build();
     return call.<PutRequest, PutResponse>open(ObservationServiceGrpcClient.Put)
-        .compose(
-            request -> {
-              Future<PutResponse> answer = call.answer(request);
-              request.write(header);
-              request.end(batch);
-              return answer;
-            })
+        .compose(request -> {
+          Future<PutResponse> answer = call.answer(request);
+          request.write(header);
+          request.end(batch);
+          return answer;
+        })
         .map(done -> done.getStored() + done.getUnchanged() + done.getCorrected());
   }
 }

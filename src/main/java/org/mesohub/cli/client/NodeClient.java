@@ -175,12 +175,11 @@ public final class NodeClient implements AutoCloseable {
   public void learnMembers() {
     open(ClusterServiceGrpcClient.Contacts)
         .compose(this::learn)
-        .onComplete(
-            done -> {
-              if (!closed) {
-                vertx.setTimer(LEARN_MILLIS, timer -> learnMembers());
-              }
-            });
+        .onComplete(done -> {
+          if (!closed) {
+            vertx.setTimer(LEARN_MILLIS, timer -> learnMembers());
+          }
+        });
   }
 
   private Future<?> learn(GrpcClientRequest<ClusterStatusRequest, ClusterStatusResponse> request) {
@@ -219,14 +218,12 @@ public final class NodeClient implements AutoCloseable {
       ServiceMethod<R, Q> method, HostPort node, boolean hasOthers) {
     return contacts
         .resolve(node)
-        .compose(
-            all ->
-                firstOf(all, at -> dial(method, new Target(node, at), hasOthers || all.size() > 1)))
-        .recover(
-            e -> {
-              contacts.leave(node);
-              return Future.failedFuture(e);
-            });
+        .compose(all ->
+            firstOf(all, at -> dial(method, new Target(node, at), hasOthers || all.size() > 1)))
+        .recover(e -> {
+          contacts.leave(node);
+          return Future.failedFuture(e);
+        });
   }
 
   /**
@@ -238,11 +235,9 @@ public final class NodeClient implements AutoCloseable {
     }
     return attempt
         .apply(candidates.get(0))
-        .recover(
-            e ->
-                firstOf(candidates.subList(1, candidates.size()), attempt)
-                    .recover(
-                        later -> Future.failedFuture(later instanceof CallException ? later : e)));
+        .recover(e ->
+            firstOf(candidates.subList(1, candidates.size()), attempt)
+                .recover(later -> Future.failedFuture(later instanceof CallException ? later : e)));
   }
 
   private Future<List<InetAddress>> lookUp(String host) {
@@ -284,11 +279,10 @@ public final class NodeClient implements AutoCloseable {
     return request(ClusterServiceGrpcClient.Contacts, target)
         // A refusal may be another cluster's, so it must not end the command.
         .compose(request -> status(request).otherwise(ClusterStatusResponse.getDefaultInstance()))
-        .compose(
-            status ->
-                contacts.isMember(target.node, status)
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(target.node + " does not respond as a member"));
+        .compose(status ->
+            contacts.isMember(target.node, status)
+                ? Future.succeededFuture()
+                : Future.failedFuture(target.node + " does not respond as a member"));
   }
 
   private Future<ClusterStatusResponse> status(
@@ -304,14 +298,13 @@ public final class NodeClient implements AutoCloseable {
   /** After a timeout, fails the pending calls to an address, so that their senders fail over. */
   private void abandonIfHung(SocketAddress member, Throwable failure) {
     if (failure instanceof TimeoutException || failure instanceof ConnectTimeoutException) {
-      pending.forEach(
-          (answer, request) -> {
-            SocketAddress at = request.connection().remoteAddress();
-            if (at.port() == member.port() && at.hostAddress().equals(member.hostAddress())) {
-              answer.tryFail(CallException.lost("the member at " + at + " does not respond"));
-              request.cancel();
-            }
-          });
+      pending.forEach((answer, request) -> {
+        SocketAddress at = request.connection().remoteAddress();
+        if (at.port() == member.port() && at.hostAddress().equals(member.hostAddress())) {
+          answer.tryFail(CallException.lost("the member at " + at + " does not respond"));
+          request.cancel();
+        }
+      });
     }
   }
 
@@ -322,19 +315,18 @@ public final class NodeClient implements AutoCloseable {
     List<GrpcClient> pool = pools.computeIfAbsent(target, key -> newClients.get());
     return pool.get(Math.floorMod(calls.getAndIncrement(), pool.size()))
         .<Q, R>request(SocketAddress.inetSocketAddress(target.address), method)
-        .map(
-            request -> {
-              if (token != null) {
-                request.headers().set("authorization", "Bearer " + token);
-              }
-              if (maxCopyAge != null) {
-                request.headers().set(PartialPolicy.MAX_COPY_AGE, maxCopyAge);
-              }
-              if (fresh) {
-                request.headers().set("cache-control", "no-cache");
-              }
-              return request;
-            });
+        .map(request -> {
+          if (token != null) {
+            request.headers().set("authorization", "Bearer " + token);
+          }
+          if (maxCopyAge != null) {
+            request.headers().set(PartialPolicy.MAX_COPY_AGE, maxCopyAge);
+          }
+          if (fresh) {
+            request.headers().set("cache-control", "no-cache");
+          }
+          return request;
+        });
   }
 
   private Future<Throwable> diagnose(Target target, Throwable failure) {
@@ -347,12 +339,11 @@ public final class NodeClient implements AutoCloseable {
   /** A call with one request and one answer. */
   public <Q, R> Future<R> unary(ServiceMethod<R, Q> method, Q message) {
     return this.<Q, R>open(method)
-        .compose(
-            request -> {
-              Future<R> answer = answer(request);
-              request.end(message);
-              return answer;
-            });
+        .compose(request -> {
+          Future<R> answer = answer(request);
+          request.end(message);
+          return answer;
+        });
   }
 
   /** {@link #unary} for a thread that may block. */
@@ -390,18 +381,17 @@ public final class NodeClient implements AutoCloseable {
         };
     response.handler(message -> last.message = message);
     response.exceptionHandler(e -> promise.tryFail(lost(e)));
-    response.endHandler(
-        end -> {
-          CallException failure = failure(response);
-          R message = last.message;
-          if (failure != null) {
-            promise.tryFail(failure);
-          } else if (message == null) {
-            promise.tryFail(CallException.lost("the node ended the call without a response"));
-          } else {
-            promise.tryComplete(message);
-          }
-        });
+    response.endHandler(end -> {
+      CallException failure = failure(response);
+      R message = last.message;
+      if (failure != null) {
+        promise.tryFail(failure);
+      } else if (message == null) {
+        promise.tryFail(CallException.lost("the node ended the call without a response"));
+      } else {
+        promise.tryComplete(message);
+      }
+    });
     return promise.future();
   }
 

@@ -48,11 +48,10 @@ public final class ResponseReader<R> implements AutoCloseable {
     Future<ResponseReader<R>> reader =
         client
             .<Q, R>open(method)
-            .compose(
-                request -> {
-                  request.end(message);
-                  return answering(client, request);
-                });
+            .compose(request -> {
+              request.end(message);
+              return answering(client, request);
+            });
     return client.await(reader, client.silenceMax());
   }
 

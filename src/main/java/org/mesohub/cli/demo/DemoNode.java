@@ -36,7 +36,7 @@ final class DemoNode {
   /** Five nodes have to start quickly on two cores, and fit into 3 GB. */
   private static final String JVM_OPTIONS =
       "-Xms128m -Xmx384m -XX:MetaspaceSize=128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData"
- + " --sun-misc-unsafe-memory-access=allow";
+          + " --sun-misc-unsafe-memory-access=allow";
 
   private static final Duration WAIT_MAX = Duration.ofMinutes(5);
   private static final int TIMEOUT_MS = 2_000;

@@ -22,10 +22,9 @@ final class Sandbox implements AutoCloseable {
 
   private final String shellPath =
       Platform.shell()
-          .orElseThrow(
-              () ->
-                  CliException.usage(
-                      "the demonstration needs a POSIX shell, which Windows lacks: run mesohub serve, and load the sample on its first page"));
+          .orElseThrow(() ->
+              CliException.usage(
+                  "the demonstration needs a POSIX shell, which Windows lacks: run mesohub serve, and load the sample on its first page"));
   private final List<Process> children = new ArrayList<>();
   private final Iterator<Integer> ports = TrainingRun.freePorts(6).iterator();
   final Path folder = Files.createTempDirectory("mesohub-demo-").toAbsolutePath();

@@ -124,14 +124,13 @@ final class DataPackage {
       networks.put(
           station.network(), described.getOrDefault(station.network(), NetworkDescription.NONE));
     }
-    networks.forEach(
-        (network, about) -> {
-          var own = new TreeSet<>(contents.licences.getOrDefault(network, new TreeSet<>()));
-          if (own.isEmpty() || own.remove("")) {
-            own.add(about.licence());
-          }
-          licences.put(network, own);
-        });
+    networks.forEach((network, about) -> {
+      var own = new TreeSet<>(contents.licences.getOrDefault(network, new TreeSet<>()));
+      if (own.isEmpty() || own.remove("")) {
+        own.add(about.licence());
+      }
+      licences.put(network, own);
+    });
     String origin =
         "Weather observations exported from the Mesohub cluster %s at commit %s."
             .formatted(manifest.cluster(), manifest.commit());
@@ -142,25 +141,22 @@ final class DataPackage {
     Csv table = PackageTable.networks.empty();
     citation
         .networks()
-        .forEach(
-            (id, about) ->
-                table.row(
-                    id,
-                    about.title(),
-                    about.institution(),
-                    about.contact(),
-                    citation.licence(id),
-                    about.citation(),
-                    about.doi()));
+        .forEach((id, about) ->
+            table.row(
+                id,
+                about.title(),
+                about.institution(),
+                about.contact(),
+                citation.licence(id),
+                about.citation(),
+                about.doi()));
     return table;
   }
 
   private Csv sources(String cluster) {
     Csv table = PackageTable.sources.empty();
-    contents.sources.forEach(
-        one ->
-            table.row(
-                one.cluster().isEmpty() ? cluster : one.cluster(), one.source(), one.licence()));
+    contents.sources.forEach(one ->
+        table.row(one.cluster().isEmpty() ? cluster : one.cluster(), one.source(), one.licence()));
     return table;
   }
 
@@ -175,17 +171,16 @@ final class DataPackage {
     var contributors = new ArrayList<JsonObject>();
     citation
         .networks()
-        .forEach(
-            (network, about) -> {
-              var source = new JsonObject();
-              source.put("title", about.title().isEmpty() ? "Network " + network : about.title());
-              sources.add(put(source, "path", about.doiUrl()));
-              if (!about.institution().isEmpty()) {
-                var contributor = JsonObject.of("title", about.institution(), "role", "author");
-                put(contributor, "email", about.contactMail());
-                contributors.add(put(contributor, "path", about.contactUrl()));
-              }
-            });
+        .forEach((network, about) -> {
+          var source = new JsonObject();
+          source.put("title", about.title().isEmpty() ? "Network " + network : about.title());
+          sources.add(put(source, "path", about.doiUrl()));
+          if (!about.institution().isEmpty()) {
+            var contributor = JsonObject.of("title", about.institution(), "role", "author");
+            put(contributor, "email", about.contactMail());
+            contributors.add(put(contributor, "path", about.contactUrl()));
+          }
+        });
     put(json, "sources", sources);
     put(json, "contributors", contributors.stream().distinct().toList());
     return json.put("mesohub", options(manifest)).put("resources", resources);
@@ -245,16 +240,15 @@ final class DataPackage {
     JsonObject schema = schema(manifest);
     manifest
         .partitions()
-        .forEach(
-            (month, file) ->
-                resources.add(
-                    resource("observations-" + month, ExportFolder.name(month), "parquet")
-                        // Read as a table, it gains the column "month" and its hash goes unchecked.
-                        .put("type", "file")
-                        .put("mediatype", "application/vnd.apache.parquet")
-                        .put("bytes", file.bytes())
-                        .put("hash", "sha256:" + file.sha256())
-                        .put("schema", schema)));
+        .forEach((month, file) ->
+            resources.add(
+                resource("observations-" + month, ExportFolder.name(month), "parquet")
+                    // Read as a table, it gains the column "month" and its hash goes unchecked.
+                    .put("type", "file")
+                    .put("mediatype", "application/vnd.apache.parquet")
+                    .put("bytes", file.bytes())
+                    .put("hash", "sha256:" + file.sha256())
+                    .put("schema", schema)));
     for (PackageTable table : PackageTable.values()) {
       String text = files.get(table.file());
       if (text != null) {

@@ -122,10 +122,9 @@ final class ExportFolder implements AutoCloseable {
       return null;
     }
     return ManifestJson.read(new String(Files.readAllBytes(path), StandardCharsets.UTF_8))
-        .orElseThrow(
-            () ->
-                CliException.refused(
-                    path + " is damaged or from a newer version; export to a new folder"));
+        .orElseThrow(() ->
+            CliException.refused(
+                path + " is damaged or from a newer version; export to a new folder"));
   }
 
   /** The months for which a manifest has a file. */

@@ -82,16 +82,14 @@ final class StationTables {
     List<StationKey> keys = List.copyOf(contents.stations.keySet());
     Map<StationKey, RecordHistory> histories = histories(keys, query.getOutside());
     histories(keys, false)
-        .forEach(
-            (key, whole) ->
-                omissions.addHistory(whole, histories.getOrDefault(key, RecordHistory.NONE)));
+        .forEach((key, whole) ->
+            omissions.addHistory(whole, histories.getOrDefault(key, RecordHistory.NONE)));
     Map<StationKey, Description> positions = positionsInRows(contents, histories);
-    contents.stations.forEach(
-        (key, times) -> {
-          RecordHistory history = histories.getOrDefault(key, RecordHistory.NONE);
-          station(stations, key, times, history, positions.getOrDefault(key, Description.NONE));
-          history(records, key, history);
-        });
+    contents.stations.forEach((key, times) -> {
+      RecordHistory history = histories.getOrDefault(key, RecordHistory.NONE);
+      station(stations, key, times, history, positions.getOrDefault(key, Description.NONE));
+      history(records, key, history);
+    });
 
     Csv flags = PackageTable.flags.empty();
     Csv adjustments = PackageTable.adjustments.empty();

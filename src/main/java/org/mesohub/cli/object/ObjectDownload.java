@@ -75,11 +75,10 @@ public final class ObjectDownload {
   public void range(String id, long from, long to, OutputStream out) throws IOException {
     at = from;
     var attempts = new Retries(retries, client::moveOn, console::message, Retries::sleep);
-    attempts.run(
-        () -> {
-          attempt(id, to, out, attempts);
-          return true;
-        });
+    attempts.run(() -> {
+      attempt(id, to, out, attempts);
+      return true;
+    });
   }
 
   private void attempt(String id, long to, OutputStream out, Retries attempts) throws IOException {

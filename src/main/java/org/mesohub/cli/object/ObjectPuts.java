@@ -54,13 +54,12 @@ public final class ObjectPuts {
       meter.aside(() -> console.report(json ? json(file, done) : line(file, done)));
       return ExitCode.OK;
     } catch (CallException e) {
-      meter.aside(
-          () ->
-              console.message(
-                  file
-                      + ": "
-                      + e.getMessage()
-                      + (e.kind().retryable() ? "; run the same command to resume" : "")));
+      meter.aside(() ->
+          console.message(
+              file
+                  + ": "
+                  + e.getMessage()
+                  + (e.kind().retryable() ? "; run the same command to resume" : "")));
       return e.kind().exitCode();
     } catch (CliException e) {
       meter.aside(() -> console.message(file + ": " + e.getMessage()));
@@ -81,29 +80,28 @@ public final class ObjectPuts {
             Retries::sleep);
     PutObjectHeader header = header(client, attempts, source);
     long[] durable = new long[1];
-    return attempts.run(
-        () -> {
-          var now = new AtomicLong();
-          var upload =
-              new UploadAttempt(
-                  client,
-                  n -> {
-                    now.addAndGet(n);
-                    bytesDone.addAndGet(n);
-                  });
-          try (InputStream in = source.open(console)) {
-            return upload.send(header, in);
-          } catch (IOException e) {
-            throw CliException.usage("cannot be read: " + e.getMessage());
-          } catch (CallException e) {
-            bytesDone.addAndGet(-now.get());
-            if (upload.durable() > durable[0]) {
-              durable[0] = upload.durable();
-              attempts.progressed();
-            }
-            throw e;
-          }
-        });
+    return attempts.run(() -> {
+      var now = new AtomicLong();
+      var upload =
+          new UploadAttempt(
+              client,
+              n -> {
+                now.addAndGet(n);
+                bytesDone.addAndGet(n);
+              });
+      try (InputStream in = source.open(console)) {
+        return upload.send(header, in);
+      } catch (IOException e) {
+        throw CliException.usage("cannot be read: " + e.getMessage());
+      } catch (CallException e) {
+        bytesDone.addAndGet(-now.get());
+        if (upload.durable() > durable[0]) {
+          durable[0] = upload.durable();
+          attempts.progressed();
+        }
+        throw e;
+      }
+    });
   }
 
   /** Says the hash where an object of that id and size is there: then nothing need be sent. */

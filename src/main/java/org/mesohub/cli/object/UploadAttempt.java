@@ -80,23 +80,21 @@ public final class UploadAttempt {
   }
 
   private void answered(GrpcClientResponse<PutObjectRequest, PutObjectResponse> response) {
-    response.handler(
-        message -> {
-          durable = message.getDurable();
-          begun.complete(message);
-          if (message.hasObject()) {
-            stored.complete(message);
-          }
-        });
+    response.handler(message -> {
+      durable = message.getDurable();
+      begun.complete(message);
+      if (message.hasObject()) {
+        stored.complete(message);
+      }
+    });
     response.exceptionHandler(this::failed);
-    response.endHandler(
-        end -> {
-          CallException failure = client.failure(response);
-          failed(
-              failure == null
-                  ? CallException.lost("the node ended the call without a response")
-                  : failure);
-        });
+    response.endHandler(end -> {
+      CallException failure = client.failure(response);
+      failed(
+          failure == null
+              ? CallException.lost("the node ended the call without a response")
+              : failure);
+    });
   }
 
   private void failed(Throwable why) {

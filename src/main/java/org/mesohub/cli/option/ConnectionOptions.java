@@ -141,10 +141,9 @@ public final class ConnectionOptions {
   public Duration silence() {
     return Units.duration(timeout)
         .filter(d -> !d.isZero())
-        .orElseThrow(
-            () ->
-                CliException.usage(
-                    "--timeout '" + timeout + "': expected a duration such as 500ms, 30s or 2m"));
+        .orElseThrow(() ->
+            CliException.usage(
+                "--timeout '" + timeout + "': expected a duration such as 500ms, 30s or 2m"));
   }
 
   private static HostPort node(String address) {
@@ -158,10 +157,9 @@ public final class ConnectionOptions {
     WebAddress url =
         WebAddress.tryParse(text)
             .filter(one -> one.userInfo().isEmpty())
-            .orElseThrow(
-                () ->
-                    CliException.usage(
-                        "--node: expected http[s]://host[:port]; pass a token with MESOHUB_TOKEN"));
+            .orElseThrow(() ->
+                CliException.usage(
+                    "--node: expected http[s]://host[:port]; pass a token with MESOHUB_TOKEN"));
     if (!text.matches("\\w+://[^/?#]*/?")) {
       throw CliException.usage(
           "--node '"

@@ -14,21 +14,19 @@ public interface RefusesOptions {
   /** Hides those options from the help, and makes the parser refuse them with their reasons. */
   default void refuseIn(CommandSpec command) {
     refusedOptions()
-        .forEach(
-            (name, reason) -> {
-              OptionSpec shared = command.findOption(name);
-              command.remove(shared);
-              command.addOption(
-                  shared.toBuilder()
-                      .hidden(true)
-                      .defaultValue(null) // a default would pass through the preprocessor too
-                      .preprocessor(
-                          (args, spec, option, info) -> {
-                            throw new ParameterException(
-                                spec.commandLine(), name + " does not apply: " + reason);
-                          })
-                      .build());
-            });
+        .forEach((name, reason) -> {
+          OptionSpec shared = command.findOption(name);
+          command.remove(shared);
+          command.addOption(
+              shared.toBuilder()
+                  .hidden(true)
+                  .defaultValue(null) // a default would pass through the preprocessor too
+                  .preprocessor((args, spec, option, info) -> {
+                    throw new ParameterException(
+                        spec.commandLine(), name + " does not apply: " + reason);
+                  })
+                  .build());
+        });
   }
 
   /** Refuses options that do not apply to one mode of a command, after parsing. */

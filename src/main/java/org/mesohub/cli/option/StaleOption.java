@@ -17,10 +17,9 @@ public final class StaleOption {
 
   public long millis() {
     return Units.duration(maxStale)
-        .orElseThrow(
-            () ->
-                CliException.usage(
-                    "--max-stale '" + maxStale + "': expected a duration such as 500ms or 5s"))
+        .orElseThrow(() ->
+            CliException.usage(
+                "--max-stale '" + maxStale + "': expected a duration such as 500ms or 5s"))
         .toMillis();
   }
 }

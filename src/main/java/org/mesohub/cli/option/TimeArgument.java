@@ -22,10 +22,8 @@ public final class TimeArgument {
    */
   public static long parse(String option, String text, long nowMicros) {
     return TimeExpression.micros(text, nowMicros)
-        .orElseThrow(
-            () ->
-                CliException.usage(
-                    option + " '" + text + "': expected " + TimeExpression.EXPECTED));
+        .orElseThrow(() ->
+            CliException.usage(option + " '" + text + "': expected " + TimeExpression.EXPECTED));
   }
 
   /**

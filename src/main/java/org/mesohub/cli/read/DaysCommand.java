@@ -55,11 +55,10 @@ public final class DaysCommand extends ClientCommand implements RefusesOptions {
     rows.setSelection(selected.selection()).setQuality(Quality.QUALITY_KEEP);
     range
         .bounds()
-        .ifPresent(
-            bounds -> {
-              RangeCodec.write(bounds, request);
-              RangeCodec.write(wholeDays(bounds), rows.getSelectionBuilder());
-            });
+        .ifPresent(bounds -> {
+          RangeCodec.write(bounds, request);
+          RangeCodec.write(wholeDays(bounds), rows.getSelectionBuilder());
+        });
     var listing = new ListOutput(output.format(console), "day,rows:number,version:number,networks");
     try (NodeClient client = connection.connect(console)) {
       var contents = new ResultContents(rows.build());

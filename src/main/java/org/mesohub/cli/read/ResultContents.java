@@ -141,10 +141,8 @@ public final class ResultContents {
       // A hint must not change the exit code.
     }
     if (isCut) {
-      reasons.removeIf(
-          one ->
-              one.code() != ReadCode.VARIABLE_NOT_STORED
-                  && one.code() != ReadCode.VARIABLE_DERIVABLE);
+      reasons.removeIf(one ->
+          one.code() != ReadCode.VARIABLE_NOT_STORED && one.code() != ReadCode.VARIABLE_DERIVABLE);
     }
     return rows == 0 && reasons.isEmpty() ? List.of(ReadCode.NO_ROWS.of()) : reasons;
   }

@@ -46,15 +46,14 @@ final class SelectedDays {
     }
     Map<String, Long> versions =
         all.getDaysList().stream().collect(Collectors.toMap(DayInfo::getDay, DayInfo::getVersion));
-    tallies.forEach(
-        (epochDay, tally) -> {
-          String day = new Day(epochDay).toString();
-          days.addDaysBuilder()
-              .setDay(day)
-              .setRows(tally.rows)
-              .addAllNetworks(tally.networks)
-              .setVersion(versions.getOrDefault(day, 0L));
-        });
+    tallies.forEach((epochDay, tally) -> {
+      String day = new Day(epochDay).toString();
+      days.addDaysBuilder()
+          .setDay(day)
+          .setRows(tally.rows)
+          .addAllNetworks(tally.networks)
+          .setVersion(versions.getOrDefault(day, 0L));
+    });
     return days.build();
   }
 

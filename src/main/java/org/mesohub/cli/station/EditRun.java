@@ -75,12 +75,10 @@ record EditRun(
     List<Edit> undone = read(done);
     undone.stream()
         .limit(WITHDRAWN_SHOWN_MAX)
-        .forEach(
-            edit ->
-                report(
-                    "%s %s: %s"
-                        .formatted(
-                            dryRun ? "would withdraw" : "withdrew", edit.id(), text.of(edit))));
+        .forEach(edit ->
+            report(
+                "%s %s: %s"
+                    .formatted(dryRun ? "would withdraw" : "withdrew", edit.id(), text.of(edit))));
     if (undone.size() > WITHDRAWN_SHOWN_MAX) {
       report("and " + Numbers.grouped(undone.size() - WITHDRAWN_SHOWN_MAX) + " more");
     }

@@ -66,9 +66,8 @@ public record Fact(String kind, String name, String value, TimeRange period) {
         .forEach((name, value) -> facts.add(new Fact(ATTRIBUTE, name, value, TimeRange.ALL)));
     period
         .sensors()
-        .forEach(
-            one ->
-                facts.add(new Fact(SENSOR, one.variable(), EditText.device(one), TimeRange.ALL)));
+        .forEach(one ->
+            facts.add(new Fact(SENSOR, one.variable(), EditText.device(one), TimeRange.ALL)));
     return facts;
   }
 

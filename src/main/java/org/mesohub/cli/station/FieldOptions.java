@@ -187,13 +187,12 @@ final class FieldOptions {
     putGiven(all, Identifiers.WIGOS, wigos);
     putGiven(all, Identifiers.WMO, wmo);
     putGiven(all, Identifiers.ICAO, icao);
-    all.forEach(
-        (scheme, id) -> {
-          String fault = id.isEmpty() ? null : Identifiers.fault(scheme, id);
-          if (fault != null) {
-            throw CliException.usage(fault);
-          }
-        });
+    all.forEach((scheme, id) -> {
+      String fault = id.isEmpty() ? null : Identifiers.fault(scheme, id);
+      if (fault != null) {
+        throw CliException.usage(fault);
+      }
+    });
     return all;
   }
 

@@ -42,11 +42,10 @@ final class GaugeOptions {
         Stream.of(GaugeKind.Type.values())
             .filter(one -> one.toString().equals(name))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    CliException.usage(
-                        "expected a station and one of %s, as in: mesohub sensors gauge ROOF tipping --wrap 100mm"
-                            .formatted(List.of(GaugeKind.Type.values()))));
+            .orElseThrow(() ->
+                CliException.usage(
+                    "expected a station and one of %s, as in: mesohub sensors gauge ROOF tipping --wrap 100mm"
+                        .formatted(List.of(GaugeKind.Type.values()))));
     if (sensor < 0) {
       throw CliException.usage("--sensor " + sensor + ": expected 0 or more");
     }

@@ -113,11 +113,10 @@ final class RecordList {
     OutputFormat format = options.output.format(console);
     int[] shown =
         IntStream.range(0, COLUMNS.size())
-            .filter(
-                column ->
-                    format != OutputFormat.table
-                        || isEmpty()
-                        || rows.stream().anyMatch(row -> !row.get(column).isEmpty()))
+            .filter(column ->
+                format != OutputFormat.table
+                    || isEmpty()
+                    || rows.stream().anyMatch(row -> !row.get(column).isEmpty()))
             .toArray();
     var list = new ListOutput(format, String.join(",", pick(COLUMNS, shown)));
     rows.forEach(row -> list.row(pick(list.isTable() ? labelled(row) : row, shown)));

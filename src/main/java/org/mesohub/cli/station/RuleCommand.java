@@ -129,11 +129,10 @@ abstract class RuleCommand implements Callable<Integer> {
           times.isLocal() && Assignment.isWholeDays(period, times.zone())
               ? zoneId(times.zone())
               : "";
-      variables.forEach(
-          name ->
-              edits.add(
-                  new Edit(key, period, rule.apply(name).inDaysOf(days), options.reason)
-                      .marked(options.isPublic)));
+      variables.forEach(name ->
+          edits.add(
+              new Edit(key, period, rule.apply(name).inDaysOf(days), options.reason)
+                  .marked(options.isPublic)));
     }
     try (EditRun run =
         options.connect(console, zones.size() == 1 ? times.zone() : ZoneOffset.UTC)) {
@@ -163,11 +162,10 @@ abstract class RuleCommand implements Callable<Integer> {
     try (NodeClient client = options.connection.connect(console)) {
       List<StationEdit> listed =
           StationCalls.list(client, request.build()).stream()
-              .filter(
-                  message ->
-                      EditCodec.read(message).change() instanceof Change.Rule rule
-                          && isListed(rule)
-                          && hasVariable(rule))
+              .filter(message ->
+                  EditCodec.read(message).change() instanceof Change.Rule rule
+                      && isListed(rule)
+                      && hasVariable(rule))
               .toList();
       listed.forEach(rules::add);
       StationCalls.overlaps(listed).forEach(console::message);

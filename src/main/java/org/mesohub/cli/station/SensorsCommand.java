@@ -119,23 +119,22 @@ public record SensorsCommand(Console console) implements Runnable {
                 + gauges(client, owner));
         return;
       }
-      sensors.forEach(
-          one ->
-              list.row(
-                  one.getName(),
-                  one.getMeaning(),
-                  one.getScale(),
-                  one.getBasis(),
-                  one.hasFromUs() ? Timestamps.format(one.getFromUs()) : "",
-                  one.hasToUs() ? Timestamps.format(one.getToUs()) : "",
-                  owner.station.isEmpty() ? "" : Long.toString(one.getValues()),
-                  one.getLatest(),
-                  one.getTable(),
-                  one.getNetwork(),
-                  one.getStation(),
-                  one.hasColumn()
-                      ? ColumnText.label(BatchCodec.columns(List.of(one.getColumn())).get(0))
-                      : ""));
+      sensors.forEach(one ->
+          list.row(
+              one.getName(),
+              one.getMeaning(),
+              one.getScale(),
+              one.getBasis(),
+              one.hasFromUs() ? Timestamps.format(one.getFromUs()) : "",
+              one.hasToUs() ? Timestamps.format(one.getToUs()) : "",
+              owner.station.isEmpty() ? "" : Long.toString(one.getValues()),
+              one.getLatest(),
+              one.getTable(),
+              one.getNetwork(),
+              one.getStation(),
+              one.hasColumn()
+                  ? ColumnText.label(BatchCodec.columns(List.of(one.getColumn())).get(0))
+                  : ""));
     }
     output.write(console, list, guard.value());
   }
@@ -151,26 +150,23 @@ public record SensorsCommand(Console console) implements Runnable {
             .values()) {
       GaugeRecord.of(station.history())
           .kinds()
-          .forEach(
-              (name, texts) ->
-                  texts.forEach(
-                      (from, text) -> {
-                        long to =
-                            Objects.requireNonNullElse(
-                                texts.higherKey(from), TimeRange.TIME_END_MICROS);
-                        if (!text.isEmpty()) {
-                          lines
-                              .append(
-                                  ControlCodes.inLine(
-                                      "%s: %s, %s"
-                                          .formatted(
-                                              name,
-                                              text,
-                                              new EditText(ZoneOffset.UTC)
-                                                  .period(new TimeRange(from, to)))))
-                              .append('\n');
-                        }
-                      }));
+          .forEach((name, texts) ->
+              texts.forEach((from, text) -> {
+                long to =
+                    Objects.requireNonNullElse(texts.higherKey(from), TimeRange.TIME_END_MICROS);
+                if (!text.isEmpty()) {
+                  lines
+                      .append(
+                          ControlCodes.inLine(
+                              "%s: %s, %s"
+                                  .formatted(
+                                      name,
+                                      text,
+                                      new EditText(ZoneOffset.UTC)
+                                          .period(new TimeRange(from, to)))))
+                      .append('\n');
+                }
+              }));
     }
     return lines.toString();
   }
@@ -296,11 +292,10 @@ public record SensorsCommand(Console console) implements Runnable {
   private void report(SetSensorsResponse done, ZoneId zone, boolean dryRun) {
     var text = new EditText(zone);
     done.getSensorsList()
-        .forEach(
-            one ->
-                line(
-                    "'%s' %s %s"
-                        .formatted(one.getName(), dryRun ? "would be" : "is", meaning(one, zone))));
+        .forEach(one ->
+            line(
+                "'%s' %s %s"
+                    .formatted(one.getName(), dryRun ? "would be" : "is", meaning(one, zone))));
     for (SetSensorsResponse.Move move : done.getMovesList()) {
       line(
           "  %s stored values of %s, %s to %s, from sources such as %s"

@@ -86,11 +86,10 @@ final class ShowOptions {
       StationKey key, KnownStation.Found found, List<StationEdit> rules) {
     return rules.stream().anyMatch(rule -> key.hasId(rule.getStation()))
         || found.stations().stream()
-            .filter(
-                one ->
-                    key.network().isEmpty()
-                        || key.network().equalsIgnoreCase(one.key().network())
-                        || key.network().equals(QualifiedName.bare(one.key().network())))
+            .filter(one ->
+                key.network().isEmpty()
+                    || key.network().equalsIgnoreCase(one.key().network())
+                    || key.network().equals(QualifiedName.bare(one.key().network())))
             .flatMap(one -> one.history().keys(one.key()))
             .anyMatch(id -> key.hasId(id.station()));
   }

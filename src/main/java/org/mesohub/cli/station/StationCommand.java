@@ -86,15 +86,14 @@ public record StationCommand(Console console) implements Runnable {
       }
       replaced.stream()
           .collect(Collectors.groupingBy(Fact::subject))
-          .forEach(
-              (subject, facts) -> {
-                long periods = facts.stream().map(Fact::period).distinct().count();
-                if (periods > 1 && !EditText.hasEnd(period)) {
-                  console.message(
-                      "warning: this replaces %d periods of %s; --from and --to limit it to one"
-                          .formatted(periods, subject));
-                }
-              });
+          .forEach((subject, facts) -> {
+            long periods = facts.stream().map(Fact::period).distinct().count();
+            if (periods > 1 && !EditText.hasEnd(period)) {
+              console.message(
+                  "warning: this replaces %d periods of %s; --from and --to limit it to one"
+                      .formatted(periods, subject));
+            }
+          });
     }
   }
 

@@ -61,10 +61,9 @@ final class TerminalTable implements TableWriter {
     List<Integer> shown =
         IntStream.range(0, names.size())
             .filter(c -> !HIDDEN.contains(names.get(c)))
-            .filter(
-                c ->
-                    indexUnits.containsKey(names.get(c))
-                        || IntStream.range(0, rows.count()).anyMatch(rows.cells().get(c)::has))
+            .filter(c ->
+                indexUnits.containsKey(names.get(c))
+                    || IntStream.range(0, rows.count()).anyMatch(rows.cells().get(c)::has))
             .boxed()
             .toList();
     var table = new TextTable(true);

@@ -62,10 +62,8 @@ final class NarrowTable {
     this.rows = table.size() - 1;
     this.columns =
         IntStream.range(0, headings.length)
-            .mapToObj(
-                at ->
-                    new TextColumn(
-                        headings[at], table.stream().skip(1).map(row -> row[at]).toList()))
+            .mapToObj(at ->
+                new TextColumn(headings[at], table.stream().skip(1).map(row -> row[at]).toList()))
             .toList();
     this.preferred = preferred;
     this.numbersRight = numbersRight;

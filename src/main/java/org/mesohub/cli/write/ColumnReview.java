@@ -48,16 +48,15 @@ final class ColumnReview {
     asked.stream()
         .filter(one -> !isOfKeys(one))
         .forEach(one -> questions.put(one.getColumn(), one));
-    questions.forEach(
-        (reference, question) -> {
-          if (WEAK.contains(question.getNotice().getCode())) {
-            column(reference)
-                .filter(one -> one.hasTarget() && !isOpen(one))
-                .ifPresent(one -> answers.put(reference, Target.line(untimed(one), reference)));
-          } else if (!question.getProposal().isEmpty()) {
-            answers.put(reference, question.getProposal());
-          }
-        });
+    questions.forEach((reference, question) -> {
+      if (WEAK.contains(question.getNotice().getCode())) {
+        column(reference)
+            .filter(one -> one.hasTarget() && !isOpen(one))
+            .ifPresent(one -> answers.put(reference, Target.line(untimed(one), reference)));
+      } else if (!question.getProposal().isEmpty()) {
+        answers.put(reference, question.getProposal());
+      }
+    });
   }
 
   static boolean isOffer(Question question) {
@@ -71,11 +70,10 @@ final class ColumnReview {
             .filter(one -> one.getHeadingsList().equals(offer.getHeadingsList()))
             .toList();
     return response.getPreview().getTablesList().stream()
-        .filter(
-            table ->
-                table.getColumnsCount() > 0
-                    && table.getColumnsList().stream()
-                        .allMatch(one -> offer.getHeadingsList().contains(one.getHeading())))
+        .filter(table ->
+            table.getColumnsCount() > 0
+                && table.getColumnsList().stream()
+                    .allMatch(one -> offer.getHeadingsList().contains(one.getHeading())))
         .findFirst()
         .map(table -> new ColumnReview(console, table, asked))
         .orElse(null);
@@ -103,26 +101,25 @@ final class ColumnReview {
 
   private List<Preview.Source> withoutUnit() {
     return columns.stream()
-        .filter(
-            one -> {
-              Question question = questions.get(one.getReference());
-              return isOpen(one)
-                  || (question != null
-                      && !WEAK.contains(question.getNotice().getCode())
-                      && one.getOwn().getUnit().isEmpty()
-                      && (question.getNotice().getCode().equals(LACKS_UNIT)
-                          || question.getChoicesList().stream()
-                              .flatMap(choice -> sensor(choice.getValue()).stream())
-                              .map(SensorRecord::untimed)
-                              .filter(Objects::nonNull)
-                              .collect(
-                                  Collectors.groupingBy(
-                                      Column::variable,
-                                      Collectors.mapping(Column::unit, Collectors.toSet())))
-                              .values()
-                              .stream()
-                              .anyMatch(units -> units.size() > 1)));
-            })
+        .filter(one -> {
+          Question question = questions.get(one.getReference());
+          return isOpen(one)
+              || (question != null
+                  && !WEAK.contains(question.getNotice().getCode())
+                  && one.getOwn().getUnit().isEmpty()
+                  && (question.getNotice().getCode().equals(LACKS_UNIT)
+                      || question.getChoicesList().stream()
+                          .flatMap(choice -> sensor(choice.getValue()).stream())
+                          .map(SensorRecord::untimed)
+                          .filter(Objects::nonNull)
+                          .collect(
+                              Collectors.groupingBy(
+                                  Column::variable,
+                                  Collectors.mapping(Column::unit, Collectors.toSet())))
+                          .values()
+                          .stream()
+                          .anyMatch(units -> units.size() > 1)));
+        })
         .toList();
   }
 
@@ -141,14 +138,11 @@ final class ColumnReview {
       try {
         return ConfirmationPrompt.line(
                 console, "  a number, or units such as degF,kt,in [choose for each column]: ")
-            .map(
-                typed ->
-                    typed.isEmpty()
-                        ? ""
-                        : GivenColumns.unitsLine(
-                            typed.matches("[1-3]")
-                                ? systems.get(Integer.parseInt(typed) - 1)
-                                : typed));
+            .map(typed ->
+                typed.isEmpty()
+                    ? ""
+                    : GivenColumns.unitsLine(
+                        typed.matches("[1-3]") ? systems.get(Integer.parseInt(typed) - 1) : typed));
       } catch (IllegalArgumentException e) {
         print(String.valueOf(e.getMessage()));
       }
@@ -181,17 +175,15 @@ final class ColumnReview {
     String[] parts = typed.split(typed.matches("\\d{1,4}(\\s.*)?") ? "\\s+" : "\\s*=\\s*", 2);
     Preview.Source column =
         IntStream.range(0, columns.size())
-            .filter(
-                i ->
-                    parts[0].equals(Integer.toString(i + 1))
-                        || parts[0].equalsIgnoreCase(columns.get(i).getHeading()))
+            .filter(i ->
+                parts[0].equals(Integer.toString(i + 1))
+                    || parts[0].equalsIgnoreCase(columns.get(i).getHeading()))
             .mapToObj(columns::get)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "'%s' is not the number of a column, 1 to %d"
-                            .formatted(parts[0], columns.size())));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "'%s' is not the number of a column, 1 to %d"
+                        .formatted(parts[0], columns.size())));
     if (!column.getRole().isEmpty()) {
       throw new IllegalArgumentException(
           "'%s' is the %s; choose another column for that with --mapping"
@@ -202,17 +194,16 @@ final class ColumnReview {
     Optional<String> meaning = parts.length == 2 ? Optional.of(parts[1]) : ask(column, question);
     meaning
         .filter(text -> !text.isEmpty())
-        .ifPresent(
-            text -> {
-              int number = text.matches("\\d{1,3}") ? Integer.parseInt(text) : 0;
-              answers.put(
-                  column.getReference(),
-                  number >= 1 && number <= question.getChoicesCount()
-                      ? question.getChoices(number - 1).getValue()
-                      : Target.lines(
-                          GivenColumns.meaning(text, basis(column, question, text)),
-                          column.getReference()));
-            });
+        .ifPresent(text -> {
+          int number = text.matches("\\d{1,3}") ? Integer.parseInt(text) : 0;
+          answers.put(
+              column.getReference(),
+              number >= 1 && number <= question.getChoicesCount()
+                  ? question.getChoices(number - 1).getValue()
+                  : Target.lines(
+                      GivenColumns.meaning(text, basis(column, question, text)),
+                      column.getReference()));
+        });
     return meaning.isPresent();
   }
 
@@ -258,11 +249,10 @@ final class ColumnReview {
     return mapping.values().entrySet().stream()
         .findFirst()
         .map(one -> SensorRecord.of(one.getKey(), one.getValue(), scale, SensorRecord.Basis.OPEN))
-        .or(
-            () ->
-                mapping.source().ignored().stream()
-                    .findFirst()
-                    .map(name -> SensorRecord.of(name, null, scale, SensorRecord.Basis.OPEN)));
+        .or(() ->
+            mapping.source().ignored().stream()
+                .findFirst()
+                .map(name -> SensorRecord.of(name, null, scale, SensorRecord.Basis.OPEN)));
   }
 
   private void show() {

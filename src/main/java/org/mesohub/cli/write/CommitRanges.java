@@ -52,12 +52,11 @@ final class CommitRanges {
   void forEachNewestFirst(LongConsumer action) {
     ranges
         .descendingMap()
-        .forEach(
-            (first, last) -> {
-              for (long commit = last; commit >= first; commit--) {
-                action.accept(commit);
-              }
-            });
+        .forEach((first, last) -> {
+          for (long commit = last; commit >= first; commit--) {
+            action.accept(commit);
+          }
+        });
   }
 
   @Override

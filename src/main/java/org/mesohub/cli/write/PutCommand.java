@@ -342,9 +342,8 @@ public final class PutCommand extends ClientCommand {
     Duration pause =
         Units.duration(interval)
             .filter(d -> !d.isZero())
-            .orElseThrow(
-                () ->
-                    CliException.usage("--every " + interval + ": expected a duration such as 5m"));
+            .orElseThrow(() ->
+                CliException.usage("--every " + interval + ": expected a duration such as 5m"));
     try (NodeClient client = connection.connect(console)) {
       client.learnMembers();
       return new UrlPoller(

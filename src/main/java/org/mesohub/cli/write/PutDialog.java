@@ -82,11 +82,10 @@ final class PutDialog {
       if (header.getDryRun() || doubt == null || !doubt.code().id().equals(UNCLEAR_REPLACEMENT)) {
         throw e;
       }
-      meter.aside(
-          () -> {
-            console.message(file + ": " + doubt.statement());
-            header.setReplaceAll(confirm("replace those values too?"));
-          });
+      meter.aside(() -> {
+        console.message(file + ": " + doubt.statement());
+        header.setReplaceAll(confirm("replace those values too?"));
+      });
       if (!header.getReplaceAll()) {
         throw e;
       }

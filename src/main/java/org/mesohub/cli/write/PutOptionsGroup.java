@@ -190,12 +190,11 @@ final class PutOptionsGroup {
         .map(Duration::toSeconds)
         .filter(seconds -> seconds > 0 && seconds <= Integer.MAX_VALUE)
         .map(Long::intValue)
-        .orElseThrow(
-            () ->
-                CliException.usage(
-                    "--table-interval "
-                        + interval
-                        + ": expected a duration such as 30s, 10m, 1h or 1d"));
+        .orElseThrow(() ->
+            CliException.usage(
+                "--table-interval "
+                    + interval
+                    + ": expected a duration such as 30s, 10m, 1h or 1d"));
   }
 
   /** Omits the node's warnings that repeat those of {@link #tellDoubts}. */

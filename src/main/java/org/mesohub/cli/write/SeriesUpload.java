@@ -110,16 +110,15 @@ final class SeriesUpload {
   private void listen(GrpcClientResponse<PutRequest, PutResponse> response) {
     response.handler(message -> responses.add(Optional.of(message)));
     response.exceptionHandler(e -> end(false));
-    response.endHandler(
-        last -> {
-          CallException failure = client.failure(response);
+    response.endHandler(last -> {
+      CallException failure = client.failure(response);
 
-          end(
-              failure == null
-                  || failure.isCallerRefused()
-                  || response.headers().contains(StatusText.FAILED_FILE)
-                  || response.trailers().contains(StatusText.FAILED_FILE));
-        });
+      end(
+          failure == null
+              || failure.isCallerRefused()
+              || response.headers().contains(StatusText.FAILED_FILE)
+              || response.trailers().contains(StatusText.FAILED_FILE));
+    });
   }
 
   private void end(boolean certain) {

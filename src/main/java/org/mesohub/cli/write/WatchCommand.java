@@ -135,9 +135,8 @@ public final class WatchCommand extends ClientCommand {
     Duration pause =
         Units.duration(every)
             .filter(d -> !d.isZero())
-            .orElseThrow(
-                () ->
-                    CliException.usage("--interval " + every + ": expected a duration such as 2s"));
+            .orElseThrow(() ->
+                CliException.usage("--interval " + every + ": expected a duration such as 2s"));
     checkMode();
     options.tellDoubts(console);
     options.header(""); // what is wrong with it is no file's fault

@@ -224,14 +224,13 @@ public final class BusEndpoint {
     if (shared == candidate) {
       long requestMicros = nowMicros();
       send(peer, FrameKind.PING, 0, new byte[0])
-          .whenComplete(
-              (response, failure) -> {
-                if (failure == null) {
-                  candidate.complete(nowMicros() - requestMicros);
-                } else {
-                  candidate.completeExceptionally(failure);
-                }
-              });
+          .whenComplete((response, failure) -> {
+            if (failure == null) {
+              candidate.complete(nowMicros() - requestMicros);
+            } else {
+              candidate.completeExceptionally(failure);
+            }
+          });
     }
     return shared;
   }
@@ -254,16 +253,15 @@ public final class BusEndpoint {
             .setCodecName(FrameCodec.NAME)
             .setSendTimeout(timeouts.apply(kind).toMillis());
     request(peer.address, frames, options)
-        .onComplete(
-            outcome -> {
-              peer.sendWindow.release(message.length);
-              if (outcome.succeeded()) {
-                peer.onResponse(outcome.result().body(), requestMicros, nowMicros());
-                response.complete(outcome.result().body());
-              } else {
-                response.completeExceptionally(peer.callFailure(outcome.cause()));
-              }
-            });
+        .onComplete(outcome -> {
+          peer.sendWindow.release(message.length);
+          if (outcome.succeeded()) {
+            peer.onResponse(outcome.result().body(), requestMicros, nowMicros());
+            response.complete(outcome.result().body());
+          } else {
+            response.completeExceptionally(peer.callFailure(outcome.cause()));
+          }
+        });
     return response;
   }
 
@@ -347,14 +345,13 @@ public final class BusEndpoint {
             frame.kind().lane(),
             () ->
                 handle(current, frame.kind(), complete.bytes())
-                    .whenComplete(
-                        (response, failure) -> {
-                          if (failure == null) {
-                            reply(complete.last(), frame, response);
-                          } else {
-                            refuse(complete.last(), Refusal.FAILED, failure.toString());
-                          }
-                        }));
+                    .whenComplete((response, failure) -> {
+                      if (failure == null) {
+                        reply(complete.last(), frame, response);
+                      } else {
+                        refuse(complete.last(), Refusal.FAILED, failure.toString());
+                      }
+                    }));
     if (!accepted) {
       refuse(complete.last(), Refusal.BUSY, "node " + selfId + " is busy");
     }

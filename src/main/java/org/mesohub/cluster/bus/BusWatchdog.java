@@ -83,11 +83,10 @@ public final class BusWatchdog implements AutoCloseable {
       endpoint
           .ping(id)
           .thenAccept(micros -> onPong(id, micros))
-          .exceptionally(
-              failure -> {
-                onPingFailure(id);
-                return null;
-              });
+          .exceptionally(failure -> {
+            onPingFailure(id);
+            return null;
+          });
     }
   }
 

@@ -91,10 +91,9 @@ public final class ClusteredBus {
         .with(new VertxOptions(base).setEventBusOptions(eventBus(self, bind, tls)))
         .withClusterManager(new MemberClusterManager(hazelcast, clusterId, membership))
         .buildClustered()
-        .onSuccess(
-            vertx ->
-                membership.onChange(
-                    members -> discovery.setMembers(discoveryAddresses(members, bind))));
+        .onSuccess(vertx ->
+            membership.onChange(
+                members -> discovery.setMembers(discoveryAddresses(members, bind))));
   }
 
   /** Members on this machine are dialed at the bound address, which their host may not be. */
@@ -120,14 +119,13 @@ public final class ClusteredBus {
             .setClusterPingReplyInterval(PING_REPLY_MS)
             .setConnectTimeout(CONNECT_TIMEOUT_MS)
             .setTcpNoDelay(true);
-    tls.ifPresent(
-        peer ->
-            options
-                .setSsl(true)
-                .setSslEngineOptions(PeerTls.engine())
-                .setClientAuth(ClientAuth.REQUIRED)
-                .setKeyCertOptions(peer.identity())
-                .setTrustOptions(peer.trust()));
+    tls.ifPresent(peer ->
+        options
+            .setSsl(true)
+            .setSslEngineOptions(PeerTls.engine())
+            .setClientAuth(ClientAuth.REQUIRED)
+            .setKeyCertOptions(peer.identity())
+            .setTrustOptions(peer.trust()));
     return options;
   }
 

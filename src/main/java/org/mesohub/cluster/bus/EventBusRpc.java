@@ -185,14 +185,13 @@ final class EventBusRpc implements RaftServerRpc {
     String peer = RaftPeerId.valueOf(header.getReplyId()).toString();
     return endpoint
         .call(peer, kind, term, request.toByteArray())
-        .thenApply(
-            response -> {
-              try {
-                return parser.parseFrom(response);
-              } catch (InvalidProtocolBufferException e) {
-                throw new CompletionException(e);
-              }
-            });
+        .thenApply(response -> {
+          try {
+            return parser.parseFrom(response);
+          } catch (InvalidProtocolBufferException e) {
+            throw new CompletionException(e);
+          }
+        });
   }
 
   private static <T> T await(CompletableFuture<T> response) throws IOException {

@@ -110,13 +110,12 @@ public final class Lifelines implements AutoCloseable {
     }
     return probe
         .connect(member.busPort(), member.host())
-        .transform(
-            attempt -> {
-              if (attempt.succeeded()) {
-                attempt.result().close();
-              }
-              return Future.succeededFuture(isRefusal(attempt.cause()));
-            });
+        .transform(attempt -> {
+          if (attempt.succeeded()) {
+            attempt.result().close();
+          }
+          return Future.succeededFuture(isRefusal(attempt.cause()));
+        });
   }
 
   /** Whether a connection was actively refused; a timeout proves nothing. */
@@ -128,14 +127,13 @@ public final class Lifelines implements AutoCloseable {
     List<String> others = members.others().stream().map(Member::id).toList();
     monitored.retainAll(others);
     open.entrySet()
-        .removeIf(
-            connection -> {
-              boolean removed = !monitored.contains(connection.getKey());
-              if (removed) {
-                connection.getValue().closeHandler(null).close();
-              }
-              return removed;
-            });
+        .removeIf(connection -> {
+          boolean removed = !monitored.contains(connection.getKey());
+          if (removed) {
+            connection.getValue().closeHandler(null).close();
+          }
+          return removed;
+        });
     others.stream().filter(monitored::add).forEach(this::connect);
   }
 
@@ -149,13 +147,12 @@ public final class Lifelines implements AutoCloseable {
     client
         .connect(member.busPort(), member.host())
         .onSuccess(socket -> onConnected(id, socket))
-        .onFailure(
-            e -> {
-              scheduleConnect(id, PAUSE_MS);
-              if (isRefusal(e)) {
-                onRefused(id);
-              }
-            });
+        .onFailure(e -> {
+          scheduleConnect(id, PAUSE_MS);
+          if (isRefusal(e)) {
+            onRefused(id);
+          }
+        });
   }
 
   private void onRefused(String id) {
@@ -196,12 +193,11 @@ public final class Lifelines implements AutoCloseable {
       suspected.add(id);
     }
     isGone(id)
-        .onSuccess(
-            gone -> {
-              if (gone) {
-                onRefused(id);
-              }
-            });
+        .onSuccess(gone -> {
+          if (gone) {
+            onRefused(id);
+          }
+        });
     scheduleConnect(id, PAUSE_FIRST_MS);
   }
 

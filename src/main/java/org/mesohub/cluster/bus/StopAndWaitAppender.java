@@ -122,11 +122,10 @@ final class StopAndWaitAppender extends LogAppenderBase {
     resetHeartbeatTrigger();
     AppendEntriesRequestProto request = newAppendEntriesRequest(CallId.getAndIncrement(), true);
     send(request)
-        .thenAccept(
-            reply -> {
-              heartbeatReply = new Append(request, CompletableFuture.completedFuture(reply));
-              notifyLogAppender();
-            });
+        .thenAccept(reply -> {
+          heartbeatReply = new Append(request, CompletableFuture.completedFuture(reply));
+          notifyLogAppender();
+        });
   }
 
   private void sendNext() throws IOException {
@@ -165,14 +164,13 @@ final class StopAndWaitAppender extends LogAppenderBase {
     announcedCommit = request.getLeaderCommit();
     follower.updateLastRpcSendTime(request.getEntriesCount() == 0);
     return rpc.appendEntriesAsync(withSafeCommit(request))
-        .whenComplete(
-            (reply, failure) -> {
-              if (failure == null) {
-                follower.updateLastRpcResponseTime();
-                follower.updateLastRespondedAppendEntriesSendTime(sent);
-                getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
-              }
-            });
+        .whenComplete((reply, failure) -> {
+          if (failure == null) {
+            follower.updateLastRpcResponseTime();
+            follower.updateLastRespondedAppendEntriesSendTime(sent);
+            getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
+          }
+        });
   }
 
   /**
@@ -190,13 +188,12 @@ final class StopAndWaitAppender extends LogAppenderBase {
     getFollower().updateLastRpcSendTime(false);
     CompletableFuture<InstallSnapshotReplyProto> response = rpc.installSnapshotAsync(chunks.next());
     install = new Install(snapshot, chunks, response);
-    response.whenComplete(
-        (reply, failure) -> {
-          if (failure == null) {
-            getFollower().updateLastRpcResponseTime();
-          }
-          notifyLogAppender();
-        });
+    response.whenComplete((reply, failure) -> {
+      if (failure == null) {
+        getFollower().updateLastRpcResponseTime();
+      }
+      notifyLogAppender();
+    });
   }
 
   private void processReplies() {

@@ -46,9 +46,8 @@ public final class CatalogueLog {
    */
   public Future<CatalogueState> linearizable() {
     return log.barrier()
-        .recover(
-            failure ->
-                Future.failedFuture(failure instanceof LogException e ? unconfirmed(e) : failure))
+        .recover(failure ->
+            Future.failedFuture(failure instanceof LogException e ? unconfirmed(e) : failure))
         .map(ignored -> machine.state());
   }
 

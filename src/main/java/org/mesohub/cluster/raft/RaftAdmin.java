@@ -116,10 +116,9 @@ public final class RaftAdmin {
   /** Whether a node is a voter whose election priority does not match the given contact flag. */
   public boolean hasOtherPriority(String nodeId, boolean contact) {
     return voters().stream()
-        .anyMatch(
-            peer ->
-                peer.getId().toString().equals(nodeId)
-                    && peer.getPriority() != new Voter(nodeId, contact).priority());
+        .anyMatch(peer ->
+            peer.getId().toString().equals(nodeId)
+                && peer.getPriority() != new Voter(nodeId, contact).priority());
   }
 
   /**
@@ -132,15 +131,14 @@ public final class RaftAdmin {
     remaining.remove(excludedId);
     long alive =
         remaining.stream()
-            .filter(
-                id -> {
-                  Progress.Follower follower = progress.followers().get(id);
-                  // A new leader resets all contact times; only a match index proves a response.
-                  return id.equals(server.getId().toString())
-                      || (follower != null
-                          && follower.matchIndex() >= 0
-                          && follower.contactMillis() < aliveMillis);
-                })
+            .filter(id -> {
+              Progress.Follower follower = progress.followers().get(id);
+              // A new leader resets all contact times; only a match index proves a response.
+              return id.equals(server.getId().toString())
+                  || (follower != null
+                      && follower.matchIndex() >= 0
+                      && follower.contactMillis() < aliveMillis);
+            })
             .count();
     return 2 * alive > remaining.size();
   }
@@ -237,15 +235,14 @@ public final class RaftAdmin {
       return CompletableFuture.completedFuture(null);
     }
     return transfer(target.get())
-        .handle(
-            (ok, failure) -> {
-              if (failure == null) {
-                LOG.info("transferred leadership to node {}", target.get());
-              } else {
-                LOG.warn("leadership transfer to node {} failed", target.get(), failure);
-              }
-              return null;
-            });
+        .handle((ok, failure) -> {
+          if (failure == null) {
+            LOG.info("transferred leadership to node {}", target.get());
+          } else {
+            LOG.warn("leadership transfer to node {} failed", target.get(), failure);
+          }
+          return null;
+        });
   }
 
   /**
@@ -261,10 +258,9 @@ public final class RaftAdmin {
     Optional<RaftPeerId> to =
         nodeId.isEmpty() ? transferTarget(Set.of()) : Optional.of(RaftPeerId.valueOf(nodeId));
     return to.map(this::transfer)
-        .orElseGet(
-            () ->
-                CompletableFuture.failedFuture(
-                    new IllegalStateException("no other voter responds to this leader")));
+        .orElseGet(() ->
+            CompletableFuture.failedFuture(
+                new IllegalStateException("no other voter responds to this leader")));
   }
 
   /**
@@ -376,12 +372,11 @@ public final class RaftAdmin {
             clientId, server.getId(), group(), callIds.incrementAndGet(), SNAPSHOT_TIMEOUT_MS, 1);
     try {
       requireSuccess(server.snapshotManagementAsync(request))
-          .whenComplete(
-              (done, failure) -> {
-                if (failure != null) {
-                  LOG.warn("the Raft snapshot timed out", failure);
-                }
-              });
+          .whenComplete((done, failure) -> {
+            if (failure != null) {
+              LOG.warn("the Raft snapshot timed out", failure);
+            }
+          });
     } catch (RuntimeException e) {
       LOG.warn("the Raft snapshot failed", e);
     }
@@ -392,10 +387,9 @@ public final class RaftAdmin {
   }
 
   private static CompletableFuture<Void> requireSuccess(CompletableFuture<RaftClientReply> reply) {
-    return reply.thenCompose(
-        result ->
-            result.isSuccess()
-                ? CompletableFuture.<Void>completedFuture(null)
-                : CompletableFuture.<Void>failedFuture(result.getException()));
+    return reply.thenCompose(result ->
+        result.isSuccess()
+            ? CompletableFuture.<Void>completedFuture(null)
+            : CompletableFuture.<Void>failedFuture(result.getException()));
   }
 }

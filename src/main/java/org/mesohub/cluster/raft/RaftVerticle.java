@@ -103,26 +103,24 @@ public final class RaftVerticle extends VerticleBase {
    */
   private Future<?> openAfterHandshake(RaftConfig.Peers peers) {
     return vertx
-        .executeBlocking(
-            () -> {
-              var current = new JoinHandshake(vertx, config, peers, witness, clockMicros);
-              handshake = current;
-              String reason = fenceReason;
-              if (reason != null) {
-                current.retire(reason);
-              }
-              // Offline commands must also refuse the folder of a node that waits for others.
-              waiting = LogBootstrap.lock(config.folder());
-              return current;
-            })
-        .compose(
-            current -> {
-              Future<Boolean> mayOpen = current.mayOpen();
-              if (abandoned) {
-                current.close();
-              }
-              return mayOpen;
-            })
+        .executeBlocking(() -> {
+          var current = new JoinHandshake(vertx, config, peers, witness, clockMicros);
+          handshake = current;
+          String reason = fenceReason;
+          if (reason != null) {
+            current.retire(reason);
+          }
+          // Offline commands must also refuse the folder of a node that waits for others.
+          waiting = LogBootstrap.lock(config.folder());
+          return current;
+        })
+        .compose(current -> {
+          Future<Boolean> mayOpen = current.mayOpen();
+          if (abandoned) {
+            current.close();
+          }
+          return mayOpen;
+        })
         .andThen(done -> unlock())
         .compose(this::open)
         .onFailure(failure -> withHandshake(JoinHandshake::close))
@@ -140,12 +138,11 @@ public final class RaftVerticle extends VerticleBase {
   private Future<?> open(boolean joins) {
     return vertx
         .executeBlocking(() -> RatisLog.open(config, joins, machine, witness, clockMicros))
-        .compose(
-            opened -> {
-              log = opened;
-              vertx.setPeriodic(IDLE_PERIOD_MS, timer -> opened.snapshotIfIdle());
-              return config.isAlone() ? awaitLeader(opened) : startAsMember(opened);
-            });
+        .compose(opened -> {
+          log = opened;
+          vertx.setPeriodic(IDLE_PERIOD_MS, timer -> opened.snapshotIfIdle());
+          return config.isAlone() ? awaitLeader(opened) : startAsMember(opened);
+        });
   }
 
   private Future<Void> startAsMember(RatisLog opened) {
@@ -184,11 +181,10 @@ public final class RaftVerticle extends VerticleBase {
   }
 
   private Future<Void> claimFolder(RatisLog opened) {
-    return vertx.executeBlocking(
-        () -> {
-          opened.claimFolder();
-          return null;
-        });
+    return vertx.executeBlocking(() -> {
+      opened.claimFolder();
+      return null;
+    });
   }
 
   private void warnOfStall(ReplicatedLog.LogStatus status) {
@@ -216,10 +212,9 @@ public final class RaftVerticle extends VerticleBase {
             },
             false)
         .timeout(STOP_WAIT_SECONDS, TimeUnit.SECONDS)
-        .otherwise(
-            failure -> {
-              LOG.warn("the log did not close cleanly; its data is safe", failure);
-              return null;
-            });
+        .otherwise(failure -> {
+          LOG.warn("the log did not close cleanly; its data is safe", failure);
+          return null;
+        });
   }
 }

@@ -346,13 +346,12 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     Duration overdue = batcher.overdue();
     return health
         .problem()
-        .or(
-            () ->
-                overdue.isZero()
-                    ? Optional.empty()
-                    : Optional.of(
-                        "an entry has waited %d ms beyond its deadline: check disk and quorum"
-                            .formatted(overdue.toMillis())));
+        .or(() ->
+            overdue.isZero()
+                ? Optional.empty()
+                : Optional.of(
+                    "an entry has waited %d ms beyond its deadline: check disk and quorum"
+                        .formatted(overdue.toMillis())));
   }
 
   /** Starts a snapshot, which purges the log, if it is long and was idle since the last call. */

@@ -54,20 +54,19 @@ public final class RosterFile {
     long movedMicros = moves.toFile().lastModified() * 1_000;
     membership.moveBy(roster -> moved(roster, pending));
     membership.agreed(stored);
-    machine.onRoster(
-        roster -> {
-          if (roster.epoch() < membership.epoch()) {
-            return; // an old roster during replay
-          }
-          boolean superseded =
-              roster.epoch() > stored.epoch() && machine.state().timeMicros() > movedMicros;
-          if (superseded || membership.moved(roster).equals(roster)) {
-            membership.moveBy(UnaryOperator.identity());
-            moves.toFile().delete();
-          }
-          membership.agreed(roster);
-          write(membership.moved(roster));
-        });
+    machine.onRoster(roster -> {
+      if (roster.epoch() < membership.epoch()) {
+        return; // an old roster during replay
+      }
+      boolean superseded =
+          roster.epoch() > stored.epoch() && machine.state().timeMicros() > movedMicros;
+      if (superseded || membership.moved(roster).equals(roster)) {
+        membership.moveBy(UnaryOperator.identity());
+        moves.toFile().delete();
+      }
+      membership.agreed(roster);
+      write(membership.moved(roster));
+    });
     return membership;
   }
 

@@ -67,20 +67,18 @@ public final class ChunkService {
       request.errorHandler(error -> cancelled.tryComplete());
       request.exceptionHandler(error -> cancelled.tryComplete());
       request.response().exceptionHandler(error -> cancelled.tryComplete());
-      request.handler(
-          message ->
-              Futures.attempt(() -> work.apply(message))
-                  .onComplete(
-                      (response, failure) -> {
-                        if (cancelled.future().isComplete()) {
-                          return;
-                        }
-                        if (failure == null) {
-                          request.response().end(response);
-                        } else {
-                          request.response().fail(ReplicaErrors.status(failure));
-                        }
-                      }));
+      request.handler(message ->
+          Futures.attempt(() -> work.apply(message))
+              .onComplete((response, failure) -> {
+                if (cancelled.future().isComplete()) {
+                  return;
+                }
+                if (failure == null) {
+                  request.response().end(response);
+                } else {
+                  request.response().fail(ReplicaErrors.status(failure));
+                }
+              }));
     };
   }
 
@@ -88,11 +86,10 @@ public final class ChunkService {
     // Hashing four megabytes takes too long for an event loop.
     return vertx
         .executeBlocking(() -> ChunkMessages.chunks(request.getChunksList()), false)
-        .compose(
-            chunks ->
-                request.getReplace()
-                    ? Futures.oneByOne(chunks, one -> local.replace(request.getCondemnEpoch(), one))
-                    : local.put(request.getCondemnEpoch(), chunks))
+        .compose(chunks ->
+            request.getReplace()
+                ? Futures.oneByOne(chunks, one -> local.replace(request.getCondemnEpoch(), one))
+                : local.put(request.getCondemnEpoch(), chunks))
         .map(PutChunksResponse.getDefaultInstance());
   }
 
@@ -101,11 +98,10 @@ public final class ChunkService {
     return local
         .get(id, request.getHealing())
         .onFailure(failure -> reportIfCorrupt(id, request.getHealing(), failure))
-        .map(
-            bytes ->
-                GetChunkResponse.newBuilder()
-                    .setContent(UnsafeByteOperations.unsafeWrap(bytes))
-                    .build());
+        .map(bytes ->
+            GetChunkResponse.newBuilder()
+                .setContent(UnsafeByteOperations.unsafeWrap(bytes))
+                .build());
   }
 
   private void reportIfCorrupt(ChunkId id, boolean healing, Throwable failure) {
@@ -139,15 +135,14 @@ public final class ChunkService {
   private Future<StatResponse> stat() {
     return local
         .stat()
-        .map(
-            stat ->
-                StatResponse.newBuilder()
-                    .setFreeBytes(stat.freeBytes())
-                    .setCapacityBytes(stat.capacityBytes())
-                    .setUsedBytes(stat.usedBytes())
-                    .setTakesChunks(stat.takesChunks())
-                    .setProblem(stat.problem())
-                    .setCondemnEpoch(local.condemnEpoch())
-                    .build());
+        .map(stat ->
+            StatResponse.newBuilder()
+                .setFreeBytes(stat.freeBytes())
+                .setCapacityBytes(stat.capacityBytes())
+                .setUsedBytes(stat.usedBytes())
+                .setTakesChunks(stat.takesChunks())
+                .setProblem(stat.problem())
+                .setCondemnEpoch(local.condemnEpoch())
+                .build());
   }
 }

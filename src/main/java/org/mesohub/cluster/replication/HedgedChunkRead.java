@@ -87,16 +87,15 @@ final class HedgedChunkRead {
                         ? Future.<byte[]>failedFuture("cancelled")
                         : Futures.attempt(() -> channel.replica().get(id, healing))
                             .compose(bytes -> verified(bytes, channel)))
-                    .onComplete(
-                        done -> {
-                          vertx.cancelTimer(timer);
-                          permit.release();
-                          if (done.succeeded()) {
-                            succeeded(done.result(), channel);
-                          } else if (!found.future().isComplete()) {
-                            failed(channel, ReplicaErrors.of(done.cause()));
-                          }
-                        }));
+                    .onComplete(done -> {
+                      vertx.cancelTimer(timer);
+                      permit.release();
+                      if (done.succeeded()) {
+                        succeeded(done.result(), channel);
+                      } else if (!found.future().isComplete()) {
+                        failed(channel, ReplicaErrors.of(done.cause()));
+                      }
+                    }));
   }
 
   private void succeeded(byte[] bytes, ReplicaChannel channel) {
@@ -131,13 +130,12 @@ final class HedgedChunkRead {
         bytes.length <= VERIFY_INLINE_BYTES_MAX
             ? Future.succeededFuture(ChunkId.of(bytes).equals(id))
             : vertx.executeBlocking(() -> ChunkId.of(bytes).equals(id), false);
-    return hashMatches.compose(
-        matches ->
-            matches
-                ? Future.succeededFuture(bytes)
-                : Future.failedFuture(
-                    new StoreException(
-                        Reason.CORRUPT, "chunk " + id + " does not match its hash", null)));
+    return hashMatches.compose(matches ->
+        matches
+            ? Future.succeededFuture(bytes)
+            : Future.failedFuture(
+                new StoreException(
+                    Reason.CORRUPT, "chunk " + id + " does not match its hash", null)));
   }
 
   /** Combines the errors: UNAVAILABLE unless every replica is reported missing or corrupt. */

@@ -218,18 +218,17 @@ public final class LocalChunks implements Replica {
     return findReplicated
         .apply(Set.copyOf(marked))
         .onFailure(failure -> removals.cancel(marked))
-        .compose(
-            replicated -> {
-              Set<ChunkId> retained = new HashSet<>(marked);
-              retained.removeAll(replicated);
-              removals.cancel(retained);
-              Set<ChunkId> redundant = new HashSet<>(marked);
-              redundant.retainAll(replicated);
-              if (redundant.isEmpty()) {
-                return Future.succeededFuture(0);
-              }
-              return delete(redundant).map(redundant.size());
-            });
+        .compose(replicated -> {
+          Set<ChunkId> retained = new HashSet<>(marked);
+          retained.removeAll(replicated);
+          removals.cancel(retained);
+          Set<ChunkId> redundant = new HashSet<>(marked);
+          redundant.retainAll(replicated);
+          if (redundant.isEmpty()) {
+            return Future.succeededFuture(0);
+          }
+          return delete(redundant).map(redundant.size());
+        });
   }
 
   @Override

@@ -69,12 +69,11 @@ public final class MemberStats implements Holders, AutoCloseable {
     replica
         .stat()
         .onSuccess(stat -> answers.put(id, new Sample(stat, System.nanoTime())))
-        .onComplete(
-            sample -> {
-              if (sample.succeeded() ? unresponsive.remove(id) : unresponsive.add(id)) {
-                changes.increment();
-              }
-            });
+        .onComplete(sample -> {
+          if (sample.succeeded() ? unresponsive.remove(id) : unresponsive.add(id)) {
+            changes.increment();
+          }
+        });
   }
 
   /** The number of transitions of members between responsive and unresponsive, however brief. */

@@ -143,14 +143,13 @@ final class RemoteReplica implements Replica {
   @Override
   public Future<ReplicaStat> stat() {
     return call(ChunkServiceGrpcClient.Stat, StatRequest.getDefaultInstance())
-        .map(
-            stat ->
-                new ReplicaStat(
-                    stat.getFreeBytes(),
-                    stat.getCapacityBytes(),
-                    stat.getUsedBytes(),
-                    stat.getTakesChunks(),
-                    stat.getProblem()));
+        .map(stat ->
+            new ReplicaStat(
+                stat.getFreeBytes(),
+                stat.getCapacityBytes(),
+                stat.getUsedBytes(),
+                stat.getTakesChunks(),
+                stat.getProblem()));
   }
 
   /** Closes the connection; calls in flight fail. */
@@ -189,40 +188,38 @@ final class RemoteReplica implements Replica {
     result.future().onComplete(done -> vertx.cancelTimer(timer));
     GrpcClient used = connected();
     used.request(address, method)
-        .compose(
-            request -> {
-              if (result.future().isComplete()) {
-                request.cancel();
-                return Future.failedFuture("timed out");
-              }
-              sent.set(request);
-              request.timeout(limits.callMs(), TimeUnit.MILLISECONDS);
-              Future<R> received = request.response().compose(this::singleMessage);
-              request.end(message);
-              return received;
-            })
-        .onComplete(
-            done -> {
-              if (result.future().isComplete()) {
-                return;
-              }
-              if (done.succeeded()) {
-                onResponse();
-                result.complete(done.result());
-              } else if (done.cause() instanceof StoreException remoteError) {
-                onResponse();
-                result.fail(remoteError);
-              } else if (breaker.isOpen() && !used.equals(client)) {
-                // This node's own disconnect ended the call. That says nothing about the member,
-                // and must not close the connection that later calls have opened.
-                result.fail(unreachable(lastFailure));
-              } else {
-                String reason = TlsDiagnosis.MEMBER.cause(done.cause());
-                result.fail(unreachable(reason));
-                refused = isRefusal(done.cause());
-                onNoResponse(startNanos, reason);
-              }
-            });
+        .compose(request -> {
+          if (result.future().isComplete()) {
+            request.cancel();
+            return Future.failedFuture("timed out");
+          }
+          sent.set(request);
+          request.timeout(limits.callMs(), TimeUnit.MILLISECONDS);
+          Future<R> received = request.response().compose(this::singleMessage);
+          request.end(message);
+          return received;
+        })
+        .onComplete(done -> {
+          if (result.future().isComplete()) {
+            return;
+          }
+          if (done.succeeded()) {
+            onResponse();
+            result.complete(done.result());
+          } else if (done.cause() instanceof StoreException remoteError) {
+            onResponse();
+            result.fail(remoteError);
+          } else if (breaker.isOpen() && !used.equals(client)) {
+            // This node's own disconnect ended the call. That says nothing about the member,
+            // and must not close the connection that later calls have opened.
+            result.fail(unreachable(lastFailure));
+          } else {
+            String reason = TlsDiagnosis.MEMBER.cause(done.cause());
+            result.fail(unreachable(reason));
+            refused = isRefusal(done.cause());
+            onNoResponse(startNanos, reason);
+          }
+        });
   }
 
   private <Q, R> Future<R> singleMessage(GrpcClientResponse<Q, R> response) {
@@ -230,18 +227,17 @@ final class RemoteReplica implements Replica {
     var last = new AtomicReference<@Nullable R>();
     response.handler(last::set);
     response.exceptionHandler(promise::tryFail);
-    response.endHandler(
-        end -> {
-          GrpcStatus status = response.status();
-          R message = last.get();
-          if (status == null || (status == GrpcStatus.OK && message == null)) {
-            promise.tryFail("the connection closed before the response was complete");
-          } else if (status == GrpcStatus.OK && message != null) {
-            promise.tryComplete(message);
-          } else {
-            promise.tryFail(ReplicaErrors.fromStatus(member.id(), status, statusMessage(response)));
-          }
-        });
+    response.endHandler(end -> {
+      GrpcStatus status = response.status();
+      R message = last.get();
+      if (status == null || (status == GrpcStatus.OK && message == null)) {
+        promise.tryFail("the connection closed before the response was complete");
+      } else if (status == GrpcStatus.OK && message != null) {
+        promise.tryComplete(message);
+      } else {
+        promise.tryFail(ReplicaErrors.fromStatus(member.id(), status, statusMessage(response)));
+      }
+    });
     return promise.future();
   }
 

@@ -58,15 +58,14 @@ final class ReplicaRestorer {
   /** Calls {@link LocalChunks#restore}, and counts and logs a restored replica. */
   Future<Boolean> restore(Blob chunk, boolean corrupt) {
     return Futures.attempt(() -> local.restore(chunk, corrupt))
-        .onSuccess(
-            stored -> {
-              if (stored) {
-                counters.readRepairs().increment();
-                LOG.info(
-                    "chunk {} was {} on this node and has been restored",
-                    chunk.id(),
-                    corrupt ? "corrupt" : "missing");
-              }
-            });
+        .onSuccess(stored -> {
+          if (stored) {
+            counters.readRepairs().increment();
+            LOG.info(
+                "chunk {} was {} on this node and has been restored",
+                chunk.id(),
+                corrupt ? "corrupt" : "missing");
+          }
+        });
   }
 }

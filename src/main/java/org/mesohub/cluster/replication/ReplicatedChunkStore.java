@@ -187,11 +187,8 @@ public final class ReplicatedChunkStore implements ChunkStore {
       List<Member> chosen =
           Placement.targets(chunk.id(), writable, limits.factor(), quorum, holders::answers);
       replicas.put(chunk.id(), chosen.size());
-      chosen.forEach(
-          member ->
-              chunksByChannel
-                  .computeIfAbsent(channels.to(member), l -> new ArrayList<>())
-                  .add(chunk));
+      chosen.forEach(member ->
+          chunksByChannel.computeIfAbsent(channels.to(member), l -> new ArrayList<>()).add(chunk));
     }
     return onCallerContext(
         new ReplicatedPut(new WriteQuorumTracker(quorum, replicas), write, counters)
@@ -206,11 +203,10 @@ public final class ReplicatedChunkStore implements ChunkStore {
     return onCallerContext(
         new HedgedChunkRead(vertx, id, order, false, limits.hedgeMs(), counters)
             .start()
-            .map(
-                found -> {
-                  repairAfterRead(id, found);
-                  return found.bytes();
-                }));
+            .map(found -> {
+              repairAfterRead(id, found);
+              return found.bytes();
+            }));
   }
 
   private void repairAfterRead(ChunkId id, HedgedChunkRead.Found found) {
@@ -260,27 +256,24 @@ public final class ReplicatedChunkStore implements ChunkStore {
       Collection<ChunkId> ids, Predicate<String> isTarget, int quorum) {
     Map<ChunkId, Integer> counts = new HashMap<>();
     return onCallerContext(
-        broadcast(
-                channel ->
-                    Futures.oneByOne(
-                        isTarget.test(channel.id()) ? messages(ids) : List.of(),
-                        part ->
-                            channel
-                                .replica()
-                                .present(part)
-                                .map(
-                                    stored -> {
-                                      synchronized (counts) {
-                                        stored.forEach(id -> counts.merge(id, 1, Integer::sum));
-                                      }
-                                      return null;
-                                    })))
-            .map(
-                failures ->
-                    counts.entrySet().stream()
-                        .filter(entry -> entry.getValue() >= quorum)
-                        .map(Map.Entry::getKey)
-                        .collect(Collectors.toSet())));
+        broadcast(channel ->
+                Futures.oneByOne(
+                    isTarget.test(channel.id()) ? messages(ids) : List.of(),
+                    part ->
+                        channel
+                            .replica()
+                            .present(part)
+                            .map(stored -> {
+                              synchronized (counts) {
+                                stored.forEach(id -> counts.merge(id, 1, Integer::sum));
+                              }
+                              return null;
+                            })))
+            .map(failures ->
+                counts.entrySet().stream()
+                    .filter(entry -> entry.getValue() >= quorum)
+                    .map(Map.Entry::getKey)
+                    .collect(Collectors.toSet())));
   }
 
   /** Removes marked garbage on every responsive member; fails only if the local delete fails. */
@@ -288,16 +281,14 @@ public final class ReplicatedChunkStore implements ChunkStore {
   public Future<Void> delete(Collection<ChunkId> ids) {
     long epoch = local.condemnEpoch();
     return onCallerContext(
-        broadcast(
-                channel ->
-                    Futures.oneByOne(messages(ids), part -> channel.replica().delete(epoch, part)))
-            .compose(
-                failures -> {
-                  StoreException localFailure = failures.get(channels.members().selfId());
-                  return localFailure == null
-                      ? Future.succeededFuture()
-                      : Future.failedFuture(localFailure);
-                }));
+        broadcast(channel ->
+                Futures.oneByOne(messages(ids), part -> channel.replica().delete(epoch, part)))
+            .compose(failures -> {
+              StoreException localFailure = failures.get(channels.members().selfId());
+              return localFailure == null
+                  ? Future.succeededFuture()
+                  : Future.failedFuture(localFailure);
+            }));
   }
 
   /** Lists the union of the ids on responsive members; fails if every member fails. */
@@ -310,13 +301,12 @@ public final class ReplicatedChunkStore implements ChunkStore {
     SortedSet<ChunkId> union = Collections.synchronizedSortedSet(new TreeSet<>());
     return onCallerContext(
         broadcast(channel -> channel.replica().list(after, limit).map(union::addAll).mapEmpty())
-            .compose(
-                failures -> {
-                  StoreException localFailure = failures.get(channels.members().selfId());
-                  return localFailure != null && failures.size() >= channels.all().size()
-                      ? Future.failedFuture(localFailure)
-                      : Future.succeededFuture(union.stream().limit(limit).toList());
-                }));
+            .compose(failures -> {
+              StoreException localFailure = failures.get(channels.members().selfId());
+              return localFailure != null && failures.size() >= channels.all().size()
+                  ? Future.failedFuture(localFailure)
+                  : Future.succeededFuture(union.stream().limit(limit).toList());
+            }));
   }
 
   @Override
@@ -340,15 +330,13 @@ public final class ReplicatedChunkStore implements ChunkStore {
     Map<String, StoreException> failures = new ConcurrentHashMap<>();
     List<Future<Void>> responses =
         channels.all().stream()
-            .map(
-                channel ->
-                    Futures.attempt(() -> request.apply(channel))
-                        .otherwise(
-                            cause -> {
-                              counters.failed(channel.id());
-                              failures.put(channel.id(), ReplicaErrors.of(cause));
-                              return null;
-                            }))
+            .map(channel ->
+                Futures.attempt(() -> request.apply(channel))
+                    .otherwise(cause -> {
+                      counters.failed(channel.id());
+                      failures.put(channel.id(), ReplicaErrors.of(cause));
+                      return null;
+                    }))
             .toList();
     return Future.all(responses).map(failures);
   }
@@ -364,14 +352,13 @@ public final class ReplicatedChunkStore implements ChunkStore {
       return future;
     }
     Promise<T> promise = Promise.promise();
-    future.onComplete(
-        done -> {
-          if (caller == Vertx.currentContext()) {
-            promise.handle(done);
-          } else {
-            caller.runOnContext(v -> promise.handle(done));
-          }
-        });
+    future.onComplete(done -> {
+      if (caller == Vertx.currentContext()) {
+        promise.handle(done);
+      } else {
+        caller.runOnContext(v -> promise.handle(done));
+      }
+    });
     return promise.future();
   }
 

@@ -66,14 +66,13 @@ final class ReplicatedPut {
   /** Starts the write. It succeeds at the quorum, and fails at the latest after {@code putMs}. */
   Future<Void> start(Vertx vertx, Map<ReplicaChannel, List<Blob>> chunksByChannel, long putMs) {
     List<Batch> batches = new ArrayList<>();
-    chunksByChannel.forEach(
-        (channel, chunks) ->
-            Batching.bySize(
-                    chunks,
-                    chunk -> chunk.bytes().length,
-                    ReplicationLimits.BATCH_BYTES_MAX,
-                    ReplicationLimits.BATCH_COUNT_MAX)
-                .forEach(part -> batches.add(new Batch(channel, part))));
+    chunksByChannel.forEach((channel, chunks) ->
+        Batching.bySize(
+                chunks,
+                chunk -> chunk.bytes().length,
+                ReplicationLimits.BATCH_BYTES_MAX,
+                ReplicationLimits.BATCH_COUNT_MAX)
+            .forEach(part -> batches.add(new Batch(channel, part))));
     synchronized (this) {
       outstanding.addAll(batches);
     }
@@ -92,11 +91,10 @@ final class ReplicatedPut {
 
   private void begin(Batch batch, AsyncSemaphore.Permit permit) {
     Futures.attempt(() -> send.apply(batch.channel.replica(), batch.chunks))
-        .onComplete(
-            done -> {
-              permit.release();
-              onBatchComplete(batch, done.succeeded() ? null : ReplicaErrors.of(done.cause()));
-            });
+        .onComplete(done -> {
+          permit.release();
+          onBatchComplete(batch, done.succeeded() ? null : ReplicaErrors.of(done.cause()));
+        });
   }
 
   private void onBatchComplete(Batch batch, @Nullable StoreException failure) {

@@ -71,20 +71,18 @@ public final class DigestBarrier {
   /** Passes the barrier for a client's read. Never fails, and completes before the deadline. */
   public Future<Void> await(long deadlineNanos) {
     var passed = new CompletableFuture<Void>();
-    loop.runOnContext(
-        v -> {
-          waiting.add(passed);
-          nextRound();
-        });
+    loop.runOnContext(v -> {
+      waiting.add(passed);
+      nextRound();
+    });
     return new WaitBudget(vertx, settings.patience(), deadlineNanos)
         .await(
             Future.fromCompletionStage(passed, vertx.getOrCreateContext()),
             "digests were not confirmed")
-        .recover(
-            timeoutId -> {
-              pending.forEach(PeerTracker::markDigestStale);
-              return Future.succeededFuture();
-            });
+        .recover(timeoutId -> {
+          pending.forEach(PeerTracker::markDigestStale);
+          return Future.succeededFuture();
+        });
   }
 
   private void nextRound() {
@@ -97,12 +95,11 @@ public final class DigestBarrier {
     Ticket ticket = Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops());
     Future.succeededFuture()
         .compose(now -> round(peers.trackers(), ticket, roundTimeout))
-        .onComplete(
-            done -> {
-              running = false;
-              callers.forEach(caller -> caller.complete(null));
-              nextRound();
-            });
+        .onComplete(done -> {
+          running = false;
+          callers.forEach(caller -> caller.complete(null));
+          nextRound();
+        });
   }
 
   /** Serves another cluster's barrier: returns the confirmed versions of downstream clusters. */
@@ -140,54 +137,51 @@ public final class DigestBarrier {
         pending.add(tracker);
         calls.add(
             confirm(tracker, passed, timeout)
-                .transform(
-                    confirmed -> {
-                      if (confirmed.succeeded()) {
-                        confirmedBy.put(tracker.cluster(), confirmed.result().keySet());
-                        if (confirmed.result().containsKey(LAGGING)) {
-                          tracker.markDigestStale();
-                        }
-                        confirmed
-                            .result()
-                            .forEach(
-                                (cluster, version) -> versions.merge(cluster, version, Math::min));
-                      } else {
-                        tracker.markDigestStale();
-                      }
-                      pending.remove(tracker);
-                      return Future.succeededFuture();
-                    }));
+                .transform(confirmed -> {
+                  if (confirmed.succeeded()) {
+                    confirmedBy.put(tracker.cluster(), confirmed.result().keySet());
+                    if (confirmed.result().containsKey(LAGGING)) {
+                      tracker.markDigestStale();
+                    }
+                    confirmed
+                        .result()
+                        .forEach((cluster, version) -> versions.merge(cluster, version, Math::min));
+                  } else {
+                    tracker.markDigestStale();
+                  }
+                  pending.remove(tracker);
+                  return Future.succeededFuture();
+                }));
       }
     }
     var anywhere = new HashSet<>(direct);
     anywhere.addAll(ticket.asked());
     anywhere.addAll(ticket.path());
     return Future.all(calls)
-        .map(
-            all -> {
-              // One route to a cluster is enough, unless each has its own networks.
-              anywhere.addAll(versions.keySet());
-              for (PeerTracker tracker : trackers) {
-                Set<String> unconfirmed = secondRoutes(tracker);
-                unconfirmed.removeIf(cluster -> !ticket.mayAsk(cluster));
-                unconfirmed.removeAll(confirmedBy.getOrDefault(tracker.cluster(), Set.of()));
-                var covered = new HashSet<>(anywhere);
-                covered.removeAll(unconfirmed);
-                // Neither the hop limit nor a slow hub shows that the clusters behind it are down.
-                PeerView view = tracker.view().without(covered);
-                if (view.behind().stream().anyMatch(other -> other.hops() >= ticket.hopsLeft())) {
-                  tracker.markDigestStale();
-                } else if (view.of(tracker.cluster()).isCurrent(System.nanoTime())) {
-                  tracker.markDigestsStale(cluster -> !covered.contains(cluster));
-                }
-                if (!tracker.isDown()
-                    && view.digest() != null
-                    && !tracker.view().of(tracker.cluster()).isCurrent(System.nanoTime())) {
-                  versions.put(LAGGING, 0L);
-                }
-              }
-              return versions;
-            });
+        .map(all -> {
+          // One route to a cluster is enough, unless each has its own networks.
+          anywhere.addAll(versions.keySet());
+          for (PeerTracker tracker : trackers) {
+            Set<String> unconfirmed = secondRoutes(tracker);
+            unconfirmed.removeIf(cluster -> !ticket.mayAsk(cluster));
+            unconfirmed.removeAll(confirmedBy.getOrDefault(tracker.cluster(), Set.of()));
+            var covered = new HashSet<>(anywhere);
+            covered.removeAll(unconfirmed);
+            // Neither the hop limit nor a slow hub shows that the clusters behind it are down.
+            PeerView view = tracker.view().without(covered);
+            if (view.behind().stream().anyMatch(other -> other.hops() >= ticket.hopsLeft())) {
+              tracker.markDigestStale();
+            } else if (view.of(tracker.cluster()).isCurrent(System.nanoTime())) {
+              tracker.markDigestsStale(cluster -> !covered.contains(cluster));
+            }
+            if (!tracker.isDown()
+                && view.digest() != null
+                && !tracker.view().of(tracker.cluster()).isCurrent(System.nanoTime())) {
+              versions.put(LAGGING, 0L);
+            }
+          }
+          return versions;
+        });
   }
 
   /** The partners of this cluster that are also behind a peer; a new, mutable set. */
@@ -208,25 +202,22 @@ public final class DigestBarrier {
     var request = FederationCodec.write(new RelayedList(ticket, Selection.ALL, timeout.toMillis()));
     long sentNanos = System.nanoTime();
     return ListCall.unary(vertx, client, FederationServiceGrpcClient.Confirm, request, timeout)
-        .andThen(
-            response -> {
-              if (response.succeeded()) {
-                tracker.onConfirmed(response.result().containsVersions(LAGGING));
-              } else if (PeerClient.failure(response.cause()).state()
-                  != PeerOutcome.State.REFUSED) {
-                tracker.onUnconfirmed(sentNanos);
-              }
-            })
+        .andThen(response -> {
+          if (response.succeeded()) {
+            tracker.onConfirmed(response.result().containsVersions(LAGGING));
+          } else if (PeerClient.failure(response.cause()).state() != PeerOutcome.State.REFUSED) {
+            tracker.onUnconfirmed(sentNanos);
+          }
+        })
         .map(ConfirmedVersions::getVersionsMap)
-        .compose(
-            versions -> {
-              if (!versions.containsKey(tracker.cluster())) {
-                return Future.failedFuture("not confirmed");
-              }
-              Promise<Map<String, Long>> reached = Promise.promise();
-              awaitDigest(tracker, versions, System.nanoTime() + timeout.toNanos(), reached);
-              return reached.future();
-            });
+        .compose(versions -> {
+          if (!versions.containsKey(tracker.cluster())) {
+            return Future.failedFuture("not confirmed");
+          }
+          Promise<Map<String, Long>> reached = Promise.promise();
+          awaitDigest(tracker, versions, System.nanoTime() + timeout.toNanos(), reached);
+          return reached.future();
+        });
   }
 
   private void awaitDigest(

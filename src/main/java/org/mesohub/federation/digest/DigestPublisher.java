@@ -251,26 +251,24 @@ public final class DigestPublisher {
       Consumer<Throwable> onEnd) {
     var cancelled = new AtomicBoolean();
     var inner = new AtomicReference<@Nullable Subscription>();
-    loop.runOnContext(
-        begin -> {
-          if (!cancelled.get()) {
-            inner.set(
-                listen(
-                    subscriber,
-                    quietAfter,
-                    update -> caller.runOnContext(v -> onUpdate.accept(update)),
-                    failure -> caller.runOnContext(v -> onEnd.accept(failure))));
-          }
-        });
+    loop.runOnContext(begin -> {
+      if (!cancelled.get()) {
+        inner.set(
+            listen(
+                subscriber,
+                quietAfter,
+                update -> caller.runOnContext(v -> onUpdate.accept(update)),
+                failure -> caller.runOnContext(v -> onEnd.accept(failure))));
+      }
+    });
     return () -> {
       cancelled.set(true);
-      loop.runOnContext(
-          done -> {
-            Subscription started = inner.get();
-            if (started != null) {
-              started.cancel();
-            }
-          });
+      loop.runOnContext(done -> {
+        Subscription started = inner.get();
+        if (started != null) {
+          started.cancel();
+        }
+      });
     };
   }
 
@@ -438,15 +436,14 @@ public final class DigestPublisher {
 
   private List<Reachable> routes(Listener listener, long nanos) {
     return downstream.at(listener.subscriber, nanos).stream()
-        .map(
-            other ->
-                new Reachable(
-                    other.cluster(),
-                    other.hops(),
-                    other.version(),
-                    other.ageMillis(),
-                    visible(other.digest(), listener.access),
-                    other.about()))
+        .map(other ->
+            new Reachable(
+                other.cluster(),
+                other.hops(),
+                other.version(),
+                other.ageMillis(),
+                visible(other.digest(), listener.access),
+                other.about()))
         .toList();
   }
 

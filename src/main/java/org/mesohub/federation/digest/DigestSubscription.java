@@ -116,18 +116,17 @@ public final class DigestSubscription {
             });
     client
         .<DigestsRequest, DigestUpdate>open(FederationServiceGrpcClient.Digests)
-        .onComplete(
-            opened -> {
-              if (attempt != attempts) {
-                if (opened.succeeded()) {
-                  opened.result().cancel();
-                }
-              } else if (opened.succeeded()) {
-                subscribe(opened.result());
-              } else {
-                onStreamLost(opened.cause());
-              }
-            });
+        .onComplete(opened -> {
+          if (attempt != attempts) {
+            if (opened.succeeded()) {
+              opened.result().cancel();
+            }
+          } else if (opened.succeeded()) {
+            subscribe(opened.result());
+          } else {
+            onStreamLost(opened.cause());
+          }
+        });
   }
 
   /** Resubscribes at once if a backoff is in progress. */

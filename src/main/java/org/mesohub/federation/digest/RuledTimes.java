@@ -61,24 +61,22 @@ final class RuledTimes {
 
   private Map<String, TimeRange> unheld(CatalogueState state) {
     var found = new HashMap<String, TimeRange>();
-    covered.forEach(
-        (network, days) -> {
-          int first = days.nextSetBit(0);
-          while (first >= 0 && holds(state, network, FIRST_DAY + first)) {
-            first = days.nextSetBit(first + 1);
-          }
-          if (first >= 0) {
-            int last = days.length() - 1;
-            while (holds(state, network, FIRST_DAY + last)) {
-              last = days.previousSetBit(last - 1);
-            }
-            found.put(
-                network,
-                new TimeRange(
-                    new Day(FIRST_DAY + first).startMicros(),
-                    new Day(FIRST_DAY + last).endMicros()));
-          }
-        });
+    covered.forEach((network, days) -> {
+      int first = days.nextSetBit(0);
+      while (first >= 0 && holds(state, network, FIRST_DAY + first)) {
+        first = days.nextSetBit(first + 1);
+      }
+      if (first >= 0) {
+        int last = days.length() - 1;
+        while (holds(state, network, FIRST_DAY + last)) {
+          last = days.previousSetBit(last - 1);
+        }
+        found.put(
+            network,
+            new TimeRange(
+                new Day(FIRST_DAY + first).startMicros(), new Day(FIRST_DAY + last).endMicros()));
+      }
+    });
     return found;
   }
 

@@ -142,41 +142,40 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
     var offered = new ArrayList<AnnouncedNetwork>();
     shares
         .grants(subscriber, networks)
-        .forEach(
-            (network, grants) -> {
-              AnnouncedNetwork source = passedOn.get(network);
-              NetworkDescription description =
-                  source == null ? NetworkDescription.NONE : source.description();
-              if (shares.isForeign(network) || !own.contains(network)) {
-                grants.remove(Grant.COPY);
-                if (source == null || !source.grants().contains(Grant.ANONYMOUS)) {
-                  grants.remove(Grant.ANONYMOUS);
-                }
-              } else {
-                description = described.getOrDefault(network, description);
-              }
-              List<String> former =
-                  source != null && shares.isForeign(network)
-                      ? source.former()
-                      : settings.names().get().formerNamesOf(network);
-              Disclosure disclosure =
-                  shares.isPartner(subscriber)
-                      ? shares.chosen().of(network)
-                      : source == null ? null : source.disclosure();
-              // The owner of a network gets every query of it.
-              boolean isJoint =
-                  !shares.isForeign(network)
-                      && (!shares.isPartner(subscriber) || grants.contains(Grant.JOINT));
-              offered.add(
-                  new AnnouncedNetwork(
-                      network,
-                      settings.cluster(),
-                      grants,
-                      description,
-                      former,
-                      disclosure,
-                      isJoint ? ruled.get(network) : null));
-            });
+        .forEach((network, grants) -> {
+          AnnouncedNetwork source = passedOn.get(network);
+          NetworkDescription description =
+              source == null ? NetworkDescription.NONE : source.description();
+          if (shares.isForeign(network) || !own.contains(network)) {
+            grants.remove(Grant.COPY);
+            if (source == null || !source.grants().contains(Grant.ANONYMOUS)) {
+              grants.remove(Grant.ANONYMOUS);
+            }
+          } else {
+            description = described.getOrDefault(network, description);
+          }
+          List<String> former =
+              source != null && shares.isForeign(network)
+                  ? source.former()
+                  : settings.names().get().formerNamesOf(network);
+          Disclosure disclosure =
+              shares.isPartner(subscriber)
+                  ? shares.chosen().of(network)
+                  : source == null ? null : source.disclosure();
+          // The owner of a network gets every query of it.
+          boolean isJoint =
+              !shares.isForeign(network)
+                  && (!shares.isPartner(subscriber) || grants.contains(Grant.JOINT));
+          offered.add(
+              new AnnouncedNetwork(
+                  network,
+                  settings.cluster(),
+                  grants,
+                  description,
+                  former,
+                  disclosure,
+                  isJoint ? ruled.get(network) : null));
+        });
     return offered;
   }
 
@@ -186,13 +185,12 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
         .filter(tracker -> tracker.cluster().equals(subscriber))
         .findFirst()
         .map(PeerTracker::pushProgress)
-        .map(
-            pushed ->
-                new Copied(
-                    pushed.commit(),
-                    policies.replicable(subscriber, pushed.choice()),
-                    pushed.taker(),
-                    pushed.gaps()))
+        .map(pushed ->
+            new Copied(
+                pushed.commit(),
+                policies.replicable(subscriber, pushed.choice()),
+                pushed.taker(),
+                pushed.gaps()))
         .orElse(null);
   }
 
@@ -272,12 +270,9 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
     Digest digest = cluster.digest();
     return only == null
         || access.among(only).stream()
-            .anyMatch(
-                network ->
-                    QualifiedName.owner(network).equals(cluster.peer())
-                        || (digest == null
-                            ? settings.transit()
-                            : digest.networks().contains(network)));
+            .anyMatch(network ->
+                QualifiedName.owner(network).equals(cluster.peer())
+                    || (digest == null ? settings.transit() : digest.networks().contains(network)));
   }
 
   /**

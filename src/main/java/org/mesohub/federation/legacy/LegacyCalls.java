@@ -95,12 +95,11 @@ final class LegacyCalls {
   Future<List<Integer>> listedDays() {
     return client
         .<EmptyRequest, DateResponse>open(CommunicationServiceGrpcClient.getUniqueDateIds)
-        .compose(
-            opened -> {
-              adopt(opened);
-              opened.headers().set(ContractDays.SCOPE_HEADER, ContractDays.LOCAL);
-              return opened.send(EmptyRequest.getDefaultInstance());
-            })
+        .compose(opened -> {
+          adopt(opened);
+          opened.headers().set(ContractDays.SCOPE_HEADER, ContractDays.LOCAL);
+          return opened.send(EmptyRequest.getDefaultInstance());
+        })
         .compose(response -> response.last())
         .map(listed -> listed.getDatesList().stream().map(LegacyCalls::epochDay).toList());
   }
@@ -108,23 +107,21 @@ final class LegacyCalls {
   /** The listed days and their neighbours, ascending: some clusters count days in local time. */
   Future<SortedSet<Integer>> days() {
     return listedDays()
-        .map(
-            listed -> {
-              SortedSet<Integer> days = new TreeSet<>();
-              listed.forEach(day -> days.addAll(List.of(day - 1, day, day + 1)));
-              return days;
-            })
-        .recover(
-            e -> {
-              PeerFailure failure = PeerClient.failure(e);
-              return Future.failedFuture(
-                  failure.state() == State.REFUSED
-                      ? new PeerFailure(
-                          State.REFUSED,
-                          "it does not list its days: query at most %d days"
-                              .formatted(LegacyRows.UNLISTED_DAYS_MAX))
-                      : failure);
-            });
+        .map(listed -> {
+          SortedSet<Integer> days = new TreeSet<>();
+          listed.forEach(day -> days.addAll(List.of(day - 1, day, day + 1)));
+          return days;
+        })
+        .recover(e -> {
+          PeerFailure failure = PeerClient.failure(e);
+          return Future.failedFuture(
+              failure.state() == State.REFUSED
+                  ? new PeerFailure(
+                      State.REFUSED,
+                      "it does not list its days: query at most %d days"
+                          .formatted(LegacyRows.UNLISTED_DAYS_MAX))
+                  : failure);
+        });
   }
 
   private static int epochDay(Dates date) {
@@ -217,33 +214,31 @@ final class LegacyCalls {
       boolean sample) {
     var texts = new ArrayList<byte[]>();
     var bytes = new AtomicLong();
-    response.handler(
-        reply -> {
-          if (promise.future().isComplete()) {
-            return;
-          }
-          ByteString data = payload(reply);
-          if (isRefusal(reply)) {
-            String message =
-                reply.getMsg().isBlank() ? "code " + reply.getCodeValue() : reply.getMsg();
-            promise.tryFail(
-                new PeerFailure(
-                    State.REFUSED,
-                    "it returned: "
-                        + message.substring(0, Math.min(MESSAGE_CHARS_MAX, message.length()))));
-          } else if (bytes.addAndGet(reply.getSerializedSize()) > dayBytesMax) {
-            promise.tryFail(
-                new PeerFailure(
-                    State.PARTIAL, "its response for one day is too large: narrow the query"));
-            opened.cancel();
-          } else if (!meansNoRows(data)) {
-            texts.add(data.toByteArray());
-            if (sample) {
-              promise.tryComplete(texts);
-              opened.cancel();
-            }
-          }
-        });
+    response.handler(reply -> {
+      if (promise.future().isComplete()) {
+        return;
+      }
+      ByteString data = payload(reply);
+      if (isRefusal(reply)) {
+        String message = reply.getMsg().isBlank() ? "code " + reply.getCodeValue() : reply.getMsg();
+        promise.tryFail(
+            new PeerFailure(
+                State.REFUSED,
+                "it returned: "
+                    + message.substring(0, Math.min(MESSAGE_CHARS_MAX, message.length()))));
+      } else if (bytes.addAndGet(reply.getSerializedSize()) > dayBytesMax) {
+        promise.tryFail(
+            new PeerFailure(
+                State.PARTIAL, "its response for one day is too large: narrow the query"));
+        opened.cancel();
+      } else if (!meansNoRows(data)) {
+        texts.add(data.toByteArray());
+        if (sample) {
+          promise.tryComplete(texts);
+          opened.cancel();
+        }
+      }
+    });
     PeerClient.settle(response, promise, texts);
   }
 

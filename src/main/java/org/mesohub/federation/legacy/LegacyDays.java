@@ -37,23 +37,20 @@ public final class LegacyDays {
     return calls
         .listedDays()
         .timeout(settings.patience().toMillis(), TimeUnit.MILLISECONDS)
-        .map(
-            days ->
-                new Listed<>(
-                    days.stream().map(Day::new).toList(),
-                    List.of(new PeerOutcome(peer, State.OK, days.size(), ""))))
-        .otherwise(
-            e -> {
-              calls.close();
-              PeerFailure failure =
-                  e instanceof TimeoutException
-                      ? new PeerFailure(State.TIMEOUT, "it did not list its days in time")
-                      : PeerClient.failure(e);
-              return new Listed<>(
-                  List.of(),
-                  List.of(
-                      new PeerOutcome(
-                          peer, failure.state(), 0, String.valueOf(failure.getMessage()))));
-            });
+        .map(days ->
+            new Listed<>(
+                days.stream().map(Day::new).toList(),
+                List.of(new PeerOutcome(peer, State.OK, days.size(), ""))))
+        .otherwise(e -> {
+          calls.close();
+          PeerFailure failure =
+              e instanceof TimeoutException
+                  ? new PeerFailure(State.TIMEOUT, "it did not list its days in time")
+                  : PeerClient.failure(e);
+          return new Listed<>(
+              List.of(),
+              List.of(
+                  new PeerOutcome(peer, failure.state(), 0, String.valueOf(failure.getMessage()))));
+        });
   }
 }

@@ -54,11 +54,10 @@ public final class LegacyHealthCheck {
                       State.TIMEOUT, "it has not responded to a ping for " + TIMEOUT_MS + " ms"));
             });
     PeerProbe.ping(client, cluster)
-        .onComplete(
-            result -> {
-              vertx.cancelTimer(timeoutId);
-              onPingResult(attempt, result.succeeded() ? null : PeerClient.failure(result.cause()));
-            });
+        .onComplete(result -> {
+          vertx.cancelTimer(timeoutId);
+          onPingResult(attempt, result.succeeded() ? null : PeerClient.failure(result.cause()));
+        });
   }
 
   /** Records a ping's outcome and schedules the next; ignores a ping that has already timed out. */

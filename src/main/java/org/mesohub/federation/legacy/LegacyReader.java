@@ -109,11 +109,10 @@ final class LegacyReader {
       }
       return false;
     } finally {
-      call.onContext(
-          () -> {
-            calls.close();
-            return Future.succeededFuture();
-          });
+      call.onContext(() -> {
+        calls.close();
+        return Future.succeededFuture();
+      });
     }
   }
 }

@@ -200,18 +200,16 @@ public final class LegacyRows implements RemoteRowSource {
     }
     return budget
         .await(peerCalls.rows(range), "it has not responded")
-        .compose(
-            texts ->
-                workers
-                    .executeBlocking(() -> read(texts, range), false)
-                    .recover(e -> Future.failedFuture(unreadable(e))))
-        .map(
-            batches -> {
-              batches.forEach(batch -> budget.creditRows(batch.rows().rows()));
-              ready.clear(); // the new batches include the latest rows found so far
-              ready.addAll(batches);
-              return null;
-            });
+        .compose(texts ->
+            workers
+                .executeBlocking(() -> read(texts, range), false)
+                .recover(e -> Future.failedFuture(unreadable(e))))
+        .map(batches -> {
+          batches.forEach(batch -> budget.creditRows(batch.rows().rows()));
+          ready.clear(); // the new batches include the latest rows found so far
+          ready.addAll(batches);
+          return null;
+        });
   }
 
   private static Throwable unreadable(Throwable e) {

@@ -97,11 +97,10 @@ public final class HoldingsRefresh {
               }
               return folder;
             })
-        .andThen(
-            done ->
-                added.stream()
-                    .filter(Objects.requireNonNull(lister).trackers()::contains)
-                    .forEach(peer -> peers.putIfAbsent(peer, new Progress())));
+        .andThen(done ->
+            added.stream()
+                .filter(Objects.requireNonNull(lister).trackers()::contains)
+                .forEach(peer -> peers.putIfAbsent(peer, new Progress())));
   }
 
   private Path file(PeerTracker peer) {
@@ -127,18 +126,16 @@ public final class HoldingsRefresh {
     boolean changed = !current.equals(progress.stored);
     progress.stored = current; // even if equal, so that the next comparison is by identity
     if (changed) {
-      onDisk(
-          () -> {
-            try {
-              Files.createDirectories(folder);
-              current.write(file(peer));
-              return folder;
-            } catch (IOException e) {
-              Files.deleteIfExists(
-                  file(peer)); // outdated knowledge would hide the peer's new networks
-              throw e;
-            }
-          });
+      onDisk(() -> {
+        try {
+          Files.createDirectories(folder);
+          current.write(file(peer));
+          return folder;
+        } catch (IOException e) {
+          Files.deleteIfExists(file(peer)); // outdated knowledge would hide the peer's new networks
+          throw e;
+        }
+      });
     }
     if (heard && !progress.busy && !peer.isDown()) {
       List<Object> routes =
@@ -158,21 +155,20 @@ public final class HoldingsRefresh {
       if (isDue && !current.holdings().networks().isEmpty()) {
         progress.busy = true;
         list(peer, progress)
-            .onComplete(
-                complete -> {
-                  long pauseMs =
-                      CLUSTER_PAUSE_MS * current.holdings().clusters().size()
-                          + STATION_PAUSE_MS * progress.stations;
-                  if (complete.succeeded() && complete.result()) {
-                    progress.listedRoutes = routes;
-                    progress.listedVersions = versions;
-                    progress.listedNanos = System.nanoTime();
-                    progress.retryMs.reset();
-                  } else {
-                    pauseMs += progress.retryMs.next();
-                  }
-                  vertx.setTimer(pauseMs, timer -> progress.busy = false);
-                });
+            .onComplete(complete -> {
+              long pauseMs =
+                  CLUSTER_PAUSE_MS * current.holdings().clusters().size()
+                      + STATION_PAUSE_MS * progress.stations;
+              if (complete.succeeded() && complete.result()) {
+                progress.listedRoutes = routes;
+                progress.listedVersions = versions;
+                progress.listedNanos = System.nanoTime();
+                progress.retryMs.reset();
+              } else {
+                pauseMs += progress.retryMs.next();
+              }
+              vertx.setTimer(pauseMs, timer -> progress.busy = false);
+            });
       }
     }
   }
@@ -189,34 +185,30 @@ public final class HoldingsRefresh {
             ? Future.succeededFuture(Listed.own(List.of()))
             : lists.inBackground(new DayListing(), peer);
     return Future.all(stations, days)
-        .compose(
-            both ->
-                lists
-                    .workers()
-                    .executeBlocking(
-                        () -> {
-                          peer.rememberSettings(stations.result());
-                          return before.with(stations.result(), days.result(), owned);
-                        },
-                        false))
-        .map(
-            listed -> {
-              progress.stations = listed.stations().values().stream().mapToLong(Set::size).sum();
-              long total = peers.values().stream().mapToLong(one -> one.stations).sum();
-              peer.onListed(
-                  total <= STATIONS_MAX
-                      ? listed
-                      : new PeerHoldings(listed.clusters(), Map.of(), Map.of(), listed.days()),
-                  total <= STATIONS_MAX / 10 ? stations.result().items() : List.of());
-              List<String> down =
-                  peer.holdings().stream()
-                      .filter(one -> one.hops() > 0 && one.isDown())
-                      .map(KnownHoldings::cluster)
-                      .toList();
-              return Stream.concat(
-                      stations.result().peers().stream(), days.result().peers().stream())
-                  .noneMatch(
-                      outcome -> outcome.isIncomplete() && !down.contains(outcome.cluster()));
-            });
+        .compose(both ->
+            lists
+                .workers()
+                .executeBlocking(
+                    () -> {
+                      peer.rememberSettings(stations.result());
+                      return before.with(stations.result(), days.result(), owned);
+                    },
+                    false))
+        .map(listed -> {
+          progress.stations = listed.stations().values().stream().mapToLong(Set::size).sum();
+          long total = peers.values().stream().mapToLong(one -> one.stations).sum();
+          peer.onListed(
+              total <= STATIONS_MAX
+                  ? listed
+                  : new PeerHoldings(listed.clusters(), Map.of(), Map.of(), listed.days()),
+              total <= STATIONS_MAX / 10 ? stations.result().items() : List.of());
+          List<String> down =
+              peer.holdings().stream()
+                  .filter(one -> one.hops() > 0 && one.isDown())
+                  .map(KnownHoldings::cluster)
+                  .toList();
+          return Stream.concat(stations.result().peers().stream(), days.result().peers().stream())
+              .noneMatch(outcome -> outcome.isIncomplete() && !down.contains(outcome.cluster()));
+        });
   }
 }

@@ -76,11 +76,10 @@ public record ListCorrections(
             (own != null && own.networks().contains(network)) || deleted.has(epochDay, network);
         long others =
             digests.values().stream()
-                .filter(
-                    digest ->
-                        digest.firstDay() <= epochDay
-                            && epochDay <= digest.lastDay()
-                            && digest.mayHold(epochDay, network))
+                .filter(digest ->
+                    digest.firstDay() <= epochDay
+                        && epochDay <= digest.lastDay()
+                        && digest.mayHold(epochDay, network))
                 .count();
         if (unknown + others + (local ? 1 : 0) > 1) {
           days.add(day.getKey());
@@ -105,30 +104,26 @@ public record ListCorrections(
     var networks = new HashMap<Day, SortedSet<String>>();
     var keys = Selection.ALL.withRange(new TimeRange(first.startMicros(), last.endMicros()));
     return node.query(keysOf(keys))
-        .compose(
-            result ->
-                ResultDrain.into(
-                    result,
-                    batch -> {
-                      for (int row = 0; row < batch.rows().rows(); row++) {
-                        Day day = Day.of(batch.rows().timeMicros()[row]);
-                        rows.merge(day, 1L, Long::sum);
-                        networks
-                            .computeIfAbsent(day, added -> new TreeSet<>())
-                            .add(batch.rows().stationAt(row).network());
-                      }
-                    }))
+        .compose(result ->
+            ResultDrain.into(
+                result,
+                batch -> {
+                  for (int row = 0; row < batch.rows().rows(); row++) {
+                    Day day = Day.of(batch.rows().timeMicros()[row]);
+                    rows.merge(day, 1L, Long::sum);
+                    networks
+                        .computeIfAbsent(day, added -> new TreeSet<>())
+                        .add(batch.rows().stationAt(row).network());
+                  }
+                }))
         .map(AnswerStream::peers)
-        .map(
-            outcomes -> {
-              days.subMap(first, true, last, true).clear();
-              networks.forEach(
-                  (day, names) ->
-                      days.put(
-                          day,
-                          DayListing.of(state.dayVersion(day), rows.getOrDefault(day, 0L), names)));
-              return new Listed<>(List.copyOf(days.entrySet()), outcomes(list, outcomes, note));
-            });
+        .map(outcomes -> {
+          days.subMap(first, true, last, true).clear();
+          networks.forEach((day, names) ->
+              days.put(
+                  day, DayListing.of(state.dayVersion(day), rows.getOrDefault(day, 0L), names)));
+          return new Listed<>(List.copyOf(days.entrySet()), outcomes(list, outcomes, note));
+        });
   }
 
   private static Day firstAffordable(NavigableMap<Day, DayEntry> days) {
@@ -180,32 +175,28 @@ public record ListCorrections(
             List.of());
     var last = new HashMap<StationKey, Long>();
     return node.latest(keysOf(selection))
-        .compose(
-            result ->
-                ResultDrain.into(
-                    result,
-                    batch -> {
-                      for (int row = 0; row < batch.rows().rows(); row++) {
-                        last.put(batch.rows().stationAt(row), batch.rows().timeMicros()[row]);
-                      }
-                    }))
+        .compose(result ->
+            ResultDrain.into(
+                result,
+                batch -> {
+                  for (int row = 0; row < batch.rows().rows(); row++) {
+                    last.put(batch.rows().stationAt(row), batch.rows().timeMicros()[row]);
+                  }
+                }))
         .map(AnswerStream::peers)
-        .map(
-            outcomes ->
-                new Listed<>(
-                    list.items().stream()
-                        .filter(
-                            station ->
-                                !keys.contains(station.key())
-                                    || last.containsKey(station.key())
-                                    || !station.source().isEmpty())
-                        .map(
-                            station ->
-                                keys.contains(station.key())
-                                    ? endingAt(station, last.get(station.key()))
-                                    : station)
-                        .toList(),
-                    outcomes(list, outcomes, "")));
+        .map(outcomes ->
+            new Listed<>(
+                list.items().stream()
+                    .filter(station ->
+                        !keys.contains(station.key())
+                            || last.containsKey(station.key())
+                            || !station.source().isEmpty())
+                    .map(station ->
+                        keys.contains(station.key())
+                            ? endingAt(station, last.get(station.key()))
+                            : station)
+                    .toList(),
+                outcomes(list, outcomes, "")));
   }
 
   /**
@@ -238,11 +229,10 @@ public record ListCorrections(
       Listed<?> list, List<PeerOutcome> readOutcomes, String note) {
     return Stream.concat(
             list.peers().stream()
-                .map(
-                    peer ->
-                        note.isEmpty() || !peer.warnings().isEmpty()
-                            ? peer
-                            : new PeerOutcome(peer.cluster(), peer.state(), peer.rows(), note)),
+                .map(peer ->
+                    note.isEmpty() || !peer.warnings().isEmpty()
+                        ? peer
+                        : new PeerOutcome(peer.cluster(), peer.state(), peer.rows(), note)),
             readOutcomes.stream().filter(PeerOutcome::isIncomplete))
         .toList();
   }

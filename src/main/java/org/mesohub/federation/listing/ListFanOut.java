@@ -145,14 +145,13 @@ public record ListFanOut(
   public Future<List<PeerTracker>> queried(
       NodeApi local, Selection selection, Scope scope, List<PeerTracker> among, Ticket ticket) {
     return routed(local, selection, scope, ticket)
-        .compose(
-            routed ->
-                selectPeers(
-                    local,
-                    selection,
-                    scope,
-                    among.stream().filter(peer -> routed.mayAsk(peer.cluster())).toList(),
-                    routed));
+        .compose(routed ->
+            selectPeers(
+                local,
+                selection,
+                scope,
+                among.stream().filter(peer -> routed.mayAsk(peer.cluster())).toList(),
+                routed));
   }
 
   /** The peers that a redirected client should query directly, with their endpoints. */
@@ -161,22 +160,18 @@ public record ListFanOut(
         scope == Scope.LOCAL
             ? Future.succeededFuture(List.of())
             : queried(local, local.canonical(selection), scope, trackers, newTicket());
-    return wanted.map(
-        targets ->
-            targets.stream()
-                .map(
-                    tracker ->
-                        new PeerOutcome(
-                            tracker.cluster(),
-                            State.NOT_ASKED,
-                            0,
-                            tracker.peer().publicEndpoints().isEmpty()
-                                ? "it has no address: only this cluster can query it"
-                                : "",
-                            tracker.peer().publicEndpoints().stream()
-                                .map(Object::toString)
-                                .toList()))
-                .toList());
+    return wanted.map(targets ->
+        targets.stream()
+            .map(tracker ->
+                new PeerOutcome(
+                    tracker.cluster(),
+                    State.NOT_ASKED,
+                    0,
+                    tracker.peer().publicEndpoints().isEmpty()
+                        ? "it has no address: only this cluster can query it"
+                        : "",
+                    tracker.peer().publicEndpoints().stream().map(Object::toString).toList()))
+            .toList());
   }
 
   /**
@@ -220,11 +215,9 @@ public record ListFanOut(
             ticket,
             settings.patience(relayed.patienceMillis()),
             new Reach(Scope.ALL, reach.deadlineNanos(), reach.whenGone()))
-        .map(
-            all ->
-                new Listed<>(
-                    listing.visible(all.items(), policies.now().along(ticket.path())),
-                    all.peers()));
+        .map(all ->
+            new Listed<>(
+                listing.visible(all.items(), policies.now().along(ticket.path())), all.peers()));
   }
 
   private <T, R extends Message> Future<Listed<T>> scatterGather(
@@ -258,48 +251,46 @@ public record ListFanOut(
       return listing.listLocal(local, selection).map(Listed::own);
     }
     return selectPeers(local, selection, scope, candidates, ticket)
-        .compose(
-            trackers -> {
-              if (trackers.isEmpty()) {
-                return listing.listLocal(local, selection).map(Listed::own);
-              }
-              List<PeerTracker> targets =
-                  trackers.subList(0, Math.min(trackers.size(), ticket.fanOutMax()));
-              List<String> called =
-                  targets.stream()
-                      .filter(tracker -> !tracker.breaker().isOpen())
-                      .map(PeerTracker::cluster)
-                      .toList();
-              Ticket forwarded =
-                  called.isEmpty() ? ticket : ticket.passedOn(settings.cluster(), called);
-              var relayed = new RelayedList(forwarded, selection, timeout.toMillis());
-              Future<List<T>> own = listing.listLocal(local, selection);
-              List<ListCall<?, R>> calls = new ArrayList<>();
-              reach.whenGone().accept(() -> List.copyOf(calls).forEach(ListCall::close));
-              List<Future<Listed<T>>> peerLists =
-                  targets.stream()
-                      .map(
-                          tracker ->
-                              request(
-                                  listing,
-                                  tracker,
-                                  tracker.names(ticket.routes()),
-                                  relayed,
-                                  reach.deadlineNanos(),
-                                  calls::add))
-                      .toList();
-              int overLimit = trackers.size() - targets.size();
-              Callable<Listed<T>> combine =
-                  () ->
-                      new Listed<>(
-                          merged(listing, own.result(), peerLists),
-                          combineOutcomes(ticket, targets, called, peerLists, overLimit));
-              HeapPool.Reservation heap = charge(peerLists);
-              return (peerLists.isEmpty() ? Future.succeededFuture() : Future.join(peerLists))
-                  .compose(all -> own)
-                  .compose(listed -> workers.executeBlocking(combine, false))
-                  .andThen(merged -> heap.close());
-            });
+        .compose(trackers -> {
+          if (trackers.isEmpty()) {
+            return listing.listLocal(local, selection).map(Listed::own);
+          }
+          List<PeerTracker> targets =
+              trackers.subList(0, Math.min(trackers.size(), ticket.fanOutMax()));
+          List<String> called =
+              targets.stream()
+                  .filter(tracker -> !tracker.breaker().isOpen())
+                  .map(PeerTracker::cluster)
+                  .toList();
+          Ticket forwarded =
+              called.isEmpty() ? ticket : ticket.passedOn(settings.cluster(), called);
+          var relayed = new RelayedList(forwarded, selection, timeout.toMillis());
+          Future<List<T>> own = listing.listLocal(local, selection);
+          List<ListCall<?, R>> calls = new ArrayList<>();
+          reach.whenGone().accept(() -> List.copyOf(calls).forEach(ListCall::close));
+          List<Future<Listed<T>>> peerLists =
+              targets.stream()
+                  .map(tracker ->
+                      request(
+                          listing,
+                          tracker,
+                          tracker.names(ticket.routes()),
+                          relayed,
+                          reach.deadlineNanos(),
+                          calls::add))
+                  .toList();
+          int overLimit = trackers.size() - targets.size();
+          Callable<Listed<T>> combine =
+              () ->
+                  new Listed<>(
+                      merged(listing, own.result(), peerLists),
+                      combineOutcomes(ticket, targets, called, peerLists, overLimit));
+          HeapPool.Reservation heap = charge(peerLists);
+          return (peerLists.isEmpty() ? Future.succeededFuture() : Future.join(peerLists))
+              .compose(all -> own)
+              .compose(listed -> workers.executeBlocking(combine, false))
+              .andThen(merged -> heap.close());
+        });
   }
 
   /** Charges the lists of peers from the end of their calls, while they wait for the slowest. */
@@ -364,9 +355,8 @@ public record ListFanOut(
     return planner
         .plan(local, wanted, candidates, views, commit -> null)
         .map(plan -> plan.shares().stream().map(Share::peer).toList())
-        .map(
-            names ->
-                candidates.stream().filter(tracker -> names.contains(tracker.cluster())).toList());
+        .map(names ->
+            candidates.stream().filter(tracker -> names.contains(tracker.cluster())).toList());
   }
 
   /** Decodes a peer's response. The peer's own outcome precedes those of downstream clusters. */

@@ -24,24 +24,21 @@ public record PositionConflict(StationKey station, String cluster, String peer) 
   public static List<PositionConflict> among(Map<String, List<StationInfo>> lists) {
     var seen = new HashMap<StationKey, Map<String, List<StationPlace>>>();
     var conflicts = new ArrayList<PositionConflict>();
-    lists.forEach(
-        (peer, stations) -> {
-          for (StationInfo station : stations) {
-            List<StationPlace> places = places(station);
-            if (!places.isEmpty() && QualifiedName.owner(station.key().network()).isEmpty()) {
-              var others = seen.computeIfAbsent(station.key(), key -> new TreeMap<>());
-              others.forEach(
-                  (cluster, known) -> {
-                    if (places.stream()
-                        .allMatch(
-                            one -> known.stream().allMatch(other -> areDistant(one, other)))) {
-                      conflicts.add(new PositionConflict(station.key(), cluster, peer));
-                    }
-                  });
-              others.put(peer, places);
+    lists.forEach((peer, stations) -> {
+      for (StationInfo station : stations) {
+        List<StationPlace> places = places(station);
+        if (!places.isEmpty() && QualifiedName.owner(station.key().network()).isEmpty()) {
+          var others = seen.computeIfAbsent(station.key(), key -> new TreeMap<>());
+          others.forEach((cluster, known) -> {
+            if (places.stream()
+                .allMatch(one -> known.stream().allMatch(other -> areDistant(one, other)))) {
+              conflicts.add(new PositionConflict(station.key(), cluster, peer));
             }
-          }
-        });
+          });
+          others.put(peer, places);
+        }
+      }
+    });
     return conflicts;
   }
 
@@ -50,13 +47,10 @@ public record PositionConflict(StationKey station, String cluster, String peer) 
     var places = new ArrayList<>(station.places());
     Stream.<Located>concat(Stream.of(station), station.history().periods().stream())
         .filter(Located::hasPosition)
-        .forEach(
-            site ->
-                places.add(
-                    new StationPlace(
-                        0,
-                        Double.parseDouble(site.latitude()),
-                        Double.parseDouble(site.longitude()))));
+        .forEach(site ->
+            places.add(
+                new StationPlace(
+                    0, Double.parseDouble(site.latitude()), Double.parseDouble(site.longitude()))));
     return new StationPositions(station.history(), station.places()).isMobile()
         ? List.of()
         : places;

@@ -43,13 +43,12 @@ final class BlockRangeReader implements Reading {
   public Future<byte @Nullable []> next() {
     return blocks
         .next()
-        .compose(
-            part ->
-                part == null
-                    ? Future.succeededFuture(null)
-                    : part.kind() == Part.Kind.BLOCK
-                        ? Future.succeededFuture(trim(part.bytes()))
-                        : next());
+        .compose(part ->
+            part == null
+                ? Future.succeededFuture(null)
+                : part.kind() == Part.Kind.BLOCK
+                    ? Future.succeededFuture(trim(part.bytes()))
+                    : next());
   }
 
   private byte[] trim(byte[] block) {

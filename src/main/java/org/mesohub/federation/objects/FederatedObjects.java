@@ -28,19 +28,15 @@ public record FederatedObjects(
   }
 
   private <T> Future<T> orRemote(Future<T> localResult, String id, RemoteRead<T> remote) {
-    return localResult.recover(
-        e -> {
-          if (!isMissing(e)) {
-            return Future.failedFuture(e);
-          }
-          return requester
-              .get()
-              .compose(
-                  context ->
-                      peers
-                          .find(context, id, null)
-                          .map(found -> remote.of(context, require(found, id))));
-        });
+    return localResult.recover(e -> {
+      if (!isMissing(e)) {
+        return Future.failedFuture(e);
+      }
+      return requester
+          .get()
+          .compose(context ->
+              peers.find(context, id, null).map(found -> remote.of(context, require(found, id))));
+    });
   }
 
   static boolean isMissing(Throwable e) {
@@ -93,9 +89,8 @@ public record FederatedObjects(
   public Future<Listing> list(Filter filter) {
     return requester
         .get()
-        .compose(
-            context ->
-                local.list(filter).map(localResult -> peers.list(context, filter, localResult)));
+        .compose(context ->
+            local.list(filter).map(localResult -> peers.list(context, filter, localResult)));
   }
 
   @Override

@@ -38,27 +38,25 @@ public record ForwardedObjectHandler(
         .objects()
         .blocks(request.id(), request.hash(), request.firstBlock(), request.endBlock())
         .map(blocks -> new FoundObject(blocks, List.of()))
-        .recover(
-            e ->
-                !FederatedObjects.isMissing(e)
-                    ? Future.failedFuture(e)
-                    : forwards(requester)
-                        ? findDownstream(request, requester, withoutPartners(peers))
-                        : Future.succeededFuture(NOT_FOUND));
+        .recover(e ->
+            !FederatedObjects.isMissing(e)
+                ? Future.failedFuture(e)
+                : forwards(requester)
+                    ? findDownstream(request, requester, withoutPartners(peers))
+                    : Future.succeededFuture(NOT_FOUND));
   }
 
   private static Future<FoundObject> findDownstream(
       RelayedObject request, Requester requester, ObjectLocator peers) {
     return peers
         .find(requester, request.id(), request.hash())
-        .map(
-            found ->
-                found.holders().isEmpty()
-                    ? new FoundObject(null, found.peers())
-                    : new FoundObject(
-                        peers.blocks(
-                            requester, found.holders(), request.firstBlock(), request.endBlock()),
-                        List.of()));
+        .map(found ->
+            found.holders().isEmpty()
+                ? new FoundObject(null, found.peers())
+                : new FoundObject(
+                    peers.blocks(
+                        requester, found.holders(), request.firstBlock(), request.endBlock()),
+                    List.of()));
   }
 
   /** Implements {@link org.mesohub.api.FederationApi#objects}. */
@@ -69,11 +67,10 @@ public record ForwardedObjectHandler(
     return local
         .objects()
         .list(request.filter())
-        .map(
-            localList ->
-                forwards(requester)
-                    ? withoutPartners(peers).list(requester, request.filter(), localList)
-                    : localList)
+        .map(localList ->
+            forwards(requester)
+                ? withoutPartners(peers).list(requester, request.filter(), localList)
+                : localList)
         .map(all -> access.allowsAll() ? all : new FilteredListing(all, access));
   }
 
@@ -104,11 +101,10 @@ public record ForwardedObjectHandler(
     @Override
     public Future<@Nullable List<Item>> next() {
       return all.next()
-          .map(
-              page ->
-                  page == null
-                      ? null
-                      : page.stream().filter(item -> access.allowsObject(item.id())).toList());
+          .map(page ->
+              page == null
+                  ? null
+                  : page.stream().filter(item -> access.allowsObject(item.id())).toList());
     }
 
     @Override

@@ -46,14 +46,13 @@ final class MergedObjects implements Listing {
           ? Future.succeededFuture()
           : listing
               .next()
-              .map(
-                  page -> {
-                    exhausted = page == null;
-                    if (page != null) {
-                      items.addAll(page);
-                    }
-                    return null;
-                  });
+              .map(page -> {
+                exhausted = page == null;
+                if (page != null) {
+                  items.addAll(page);
+                }
+                return null;
+              });
     }
   }
 

@@ -157,16 +157,15 @@ public record ObjectLocator(
             new RelayedObject(ticket, id, hash, 0, 0, requester.timeout().toMillis()));
     List<Future<Listed<Holder>>> lookups =
         candidates.stream()
-            .map(
-                tracker ->
-                    lists.<Holder, org.mesohub.proto.v1.RelayedObject, ObjectPart>request(
-                        tracker,
-                        tracker.names(),
-                        FederationServiceGrpcClient.Object,
-                        request,
-                        newBudget(requester),
-                        call -> {},
-                        parts -> holders(tracker, id, hash, parts)))
+            .map(tracker ->
+                lists.<Holder, org.mesohub.proto.v1.RelayedObject, ObjectPart>request(
+                    tracker,
+                    tracker.names(),
+                    FederationServiceGrpcClient.Object,
+                    request,
+                    newBudget(requester),
+                    call -> {},
+                    parts -> holders(tracker, id, hash, parts)))
             .toList();
     return (lookups.isEmpty() ? Future.succeededFuture() : Future.join(lookups))
         .map(all -> found(lookups.stream().map(Future::result).toList(), refused));

@@ -121,13 +121,12 @@ final class PeerBlocks implements Blocks {
               return part;
             },
             false)
-        .onSuccess(
-            verified -> {
-              if (block) {
-                failures = 0;
-                holders.get(holderIndex).tracker().breaker().succeeded();
-              }
-            });
+        .onSuccess(verified -> {
+          if (block) {
+            failures = 0;
+            holders.get(holderIndex).tracker().breaker().succeeded();
+          }
+        });
   }
 
   private void check(Part part) {

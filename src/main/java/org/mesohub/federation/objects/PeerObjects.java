@@ -76,29 +76,27 @@ final class PeerObjects implements Listing {
     return peers
         .newBudget(requester)
         .await(source.next(), "the next objects have not arrived")
-        .<@Nullable List<Item>>map(
-            message -> {
-              if (message == null) {
-                tracker.breaker().succeeded();
-                ended = true;
-                return null;
-              }
-              if (!downstream.isEmpty()) {
-                throw new PeerFailure(State.REFUSED, "its list continues after the end marker");
-              }
-              downstream.addAll(FederationCodec.outcomes(message.getPeersList()));
-              return items(message);
-            })
-        .recover(
-            e -> {
-              PeerFailure cause = PeerClient.failure(e);
-              failure = cause;
-              if (cause.isPeerFault() && stream != null) { // null after a local cancellation
-                tracker.breaker().failed(System.nanoTime());
-              }
-              ended = true;
-              return Future.succeededFuture(null);
-            });
+        .<@Nullable List<Item>>map(message -> {
+          if (message == null) {
+            tracker.breaker().succeeded();
+            ended = true;
+            return null;
+          }
+          if (!downstream.isEmpty()) {
+            throw new PeerFailure(State.REFUSED, "its list continues after the end marker");
+          }
+          downstream.addAll(FederationCodec.outcomes(message.getPeersList()));
+          return items(message);
+        })
+        .recover(e -> {
+          PeerFailure cause = PeerClient.failure(e);
+          failure = cause;
+          if (cause.isPeerFault() && stream != null) { // null after a local cancellation
+            tracker.breaker().failed(System.nanoTime());
+          }
+          ended = true;
+          return Future.succeededFuture(null);
+        });
   }
 
   /** Decodes the objects that match the filter; throws if they are not in ascending order. */

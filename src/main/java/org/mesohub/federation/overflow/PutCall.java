@@ -50,12 +50,11 @@ final class PutCall implements AutoCloseable {
   /** Opens the call; throws {@link PeerFailure} if the peer is unreachable. */
   static PutCall open(Context context, PeerClient client) throws InterruptedException {
     Promise<PutCall> opened = Promise.promise();
-    context.runOnContext(
-        v ->
-            client
-                .<PutRequest, PutResponse>open(ObservationServiceGrpcClient.Put)
-                .map(request -> new PutCall(context, request))
-                .onComplete(opened));
+    context.runOnContext(v ->
+        client
+            .<PutRequest, PutResponse>open(ObservationServiceGrpcClient.Put)
+            .map(request -> new PutCall(context, request))
+            .onComplete(opened));
     return SingleResponseCalls.await(opened.future());
   }
 
@@ -65,23 +64,22 @@ final class PutCall implements AutoCloseable {
     response.exceptionHandler(result::tryFail);
     response.errorHandler(
         error -> result.tryFail(new IllegalStateException("it reset the call: " + error)));
-    response.endHandler(
-        end -> {
-          GrpcStatus status = response.status();
-          PutResponse done = received.get();
-          if (status == GrpcStatus.OK && done != null) {
-            result.tryComplete(done);
-          } else if (isRefusal(status)) {
-            result.tryFail(
-                new PeerFailure(
-                    status == GrpcStatus.UNAVAILABLE ? State.UNREACHABLE : State.REFUSED,
-                    status.name() + ": " + StatusText.of(response)));
-          } else {
-            result.tryFail(
-                new IllegalStateException(
-                    status == null ? "the connection closed" : StatusText.of(response)));
-          }
-        });
+    response.endHandler(end -> {
+      GrpcStatus status = response.status();
+      PutResponse done = received.get();
+      if (status == GrpcStatus.OK && done != null) {
+        result.tryComplete(done);
+      } else if (isRefusal(status)) {
+        result.tryFail(
+            new PeerFailure(
+                status == GrpcStatus.UNAVAILABLE ? State.UNREACHABLE : State.REFUSED,
+                status.name() + ": " + StatusText.of(response)));
+      } else {
+        result.tryFail(
+            new IllegalStateException(
+                status == null ? "the connection closed" : StatusText.of(response)));
+      }
+    });
   }
 
   /** Whether a status says that nothing was stored. */

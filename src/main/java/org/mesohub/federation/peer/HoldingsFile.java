@@ -55,9 +55,8 @@ public record HoldingsFile(
         stored
             .holdings
             .stations()
-            .replaceAll(
-                (network, ids) ->
-                    ids.stream().collect(Collectors.toCollection(PeerHoldings::newIds)));
+            .replaceAll((network, ids) ->
+                ids.stream().collect(Collectors.toCollection(PeerHoldings::newIds)));
         peer.restore(stored.holdings, List.copyOf(stored.announced));
       }
     } catch (IOException | RuntimeException e) {

@@ -42,15 +42,14 @@ public final class LegacyFilterSupport {
     }
     return fetch
         .messages(stations, false)
-        .compose(
-            messages -> {
-              if (support == Support.UNKNOWN && firstStation(messages) != null) {
-                support = Support.WORKS;
-              }
-              return support == Support.WORKS || !messages.isEmpty()
-                  ? Future.succeededFuture(messages)
-                  : fetch.messages(List.of(), true).compose(sample -> verify(sample, fetch));
-            });
+        .compose(messages -> {
+          if (support == Support.UNKNOWN && firstStation(messages) != null) {
+            support = Support.WORKS;
+          }
+          return support == Support.WORKS || !messages.isEmpty()
+              ? Future.succeededFuture(messages)
+              : fetch.messages(List.of(), true).compose(sample -> verify(sample, fetch));
+        });
   }
 
   /** Tests the filter with a station that is known to have a row in the range. */
@@ -61,13 +60,12 @@ public final class LegacyFilterSupport {
     }
     return fetch
         .messages(List.of(station), true)
-        .compose(
-            found -> {
-              support = found.isEmpty() ? Support.BROKEN : Support.WORKS;
-              return found.isEmpty()
-                  ? fetch.messages(List.of(), false)
-                  : Future.succeededFuture(List.of());
-            });
+        .compose(found -> {
+          support = found.isEmpty() ? Support.BROKEN : Support.WORKS;
+          return found.isEmpty()
+              ? fetch.messages(List.of(), false)
+              : Future.succeededFuture(List.of());
+        });
   }
 
   /** The station of a row at the start of the first message; null if there is none. */

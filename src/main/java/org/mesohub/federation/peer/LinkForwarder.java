@@ -101,26 +101,23 @@ final class LinkForwarder {
     boolean first = tls;
     connect(first)
         // The port may have gained or lost TLS since the invitation.
-        .recover(
-            e ->
-                e instanceof ConnectException
-                    ? Future.failedFuture(e)
-                    : connect(!first).recover(other -> Future.failedFuture(e)))
-        .compose(
-            connection ->
-                GrpcClient.client(vertx, connection)
-                    .request(
-                        SocketAddress.inetSocketAddress(endpoint.port(), endpoint.host()),
-                        LinkServiceGrpcClient.Connect)
-                    .onFailure(e -> connection.close()))
+        .recover(e ->
+            e instanceof ConnectException
+                ? Future.failedFuture(e)
+                : connect(!first).recover(other -> Future.failedFuture(e)))
+        .compose(connection ->
+            GrpcClient.client(vertx, connection)
+                .request(
+                    SocketAddress.inetSocketAddress(endpoint.port(), endpoint.host()),
+                    LinkServiceGrpcClient.Connect)
+                .onFailure(e -> connection.close()))
         .onSuccess(request -> new Link(socket, request).start())
-        .onFailure(
-            e -> {
-              problem =
-                  e.getMessage()
-                      + "; check the address, any proxy or firewall, and that the node is running";
-              socket.close();
-            });
+        .onFailure(e -> {
+          problem =
+              e.getMessage()
+                  + "; check the address, any proxy or firewall, and that the node is running";
+          socket.close();
+        });
   }
 
   /** Unlike a pooled request, this uses CONNECT at a proxy even without TLS. */
@@ -155,23 +152,21 @@ final class LinkForwarder {
       request
           .response()
           .onSuccess(response -> listen(response, local))
-          .onFailure(
-              e ->
-                  fail(
-                      e.getMessage()
-                          + "; check the address, and that a web server there has HTTP/2 and passes /mesohub.v1.LinkService/Connect to a running node (conf/nginx-location.conf)"));
+          .onFailure(e ->
+              fail(
+                  e.getMessage()
+                      + "; check the address, and that a web server there has HTTP/2 and passes /mesohub.v1.LinkService/Connect to a running node (conf/nginx-location.conf)"));
       socket.resume();
     }
 
     private void listen(GrpcClientResponse<LinkMessage, LinkMessage> response, TunnelSocket local) {
-      response.handler(
-          message -> {
-            keepalive.onReceived();
-            response.pause();
-            local
-                .write(Buffer.buffer(message.getData().toByteArray()))
-                .onComplete(written -> response.resume(), e -> end());
-          });
+      response.handler(message -> {
+        keepalive.onReceived();
+        response.pause();
+        local
+            .write(Buffer.buffer(message.getData().toByteArray()))
+            .onComplete(written -> response.resume(), e -> end());
+      });
       PeerClient.onEnd(response, this::end, failure -> fail(failure.getMessage()));
     }
 

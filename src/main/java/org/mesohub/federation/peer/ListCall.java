@@ -46,21 +46,19 @@ public final class ListCall<Q, R extends Message> {
       PeerClient client, ServiceMethod<R, Q> method, Q message, long timeoutMillis) {
     client
         .<Q, R>open(method)
-        .compose(
-            opened -> {
-              request = opened;
-              if (closed) {
-                opened.cancel();
-                return Future.failedFuture(
-                    new PeerFailure(State.TIMEOUT, "the request was cancelled"));
-              }
-              if (timeoutMillis != WaitBudget.NO_DEADLINE) {
-                opened.timeout(timeoutMillis, TimeUnit.MILLISECONDS);
-              }
-              Future<GrpcClientResponse<Q, R>> begun = opened.response().map(this::listen);
-              opened.end(message);
-              return begun;
-            })
+        .compose(opened -> {
+          request = opened;
+          if (closed) {
+            opened.cancel();
+            return Future.failedFuture(new PeerFailure(State.TIMEOUT, "the request was cancelled"));
+          }
+          if (timeoutMillis != WaitBudget.NO_DEADLINE) {
+            opened.timeout(timeoutMillis, TimeUnit.MILLISECONDS);
+          }
+          Future<GrpcClientResponse<Q, R>> begun = opened.response().map(this::listen);
+          opened.end(message);
+          return begun;
+        })
         .onFailure(e -> result.tryFail(PeerClient.failure(e)));
     return result.future().andThen(ended -> heap.close());
   }
@@ -120,12 +118,11 @@ public final class ListCall<Q, R extends Message> {
     return new WaitBudget(vertx, timeout, WaitBudget.NO_DEADLINE)
         .await(call.send(client, method, message, WaitBudget.NO_DEADLINE), "it has not responded")
         .onFailure(e -> call.close())
-        .map(
-            messages -> {
-              if (messages.isEmpty()) {
-                throw new PeerFailure(State.REFUSED, "its response is empty");
-              }
-              return messages.get(0);
-            });
+        .map(messages -> {
+          if (messages.isEmpty()) {
+            throw new PeerFailure(State.REFUSED, "its response is empty");
+          }
+          return messages.get(0);
+        });
   }
 }

@@ -288,12 +288,10 @@ public final class NetworkOwners {
         && !isOwn(network)
         && (seen.contains(network) || !settings.partners().get().isEmpty())
         && peers.get().stream()
-            .noneMatch(
-                peer ->
-                    at(peer).contains(network)
-                        || peer.holdings().stream()
-                            .anyMatch(
-                                held -> held.cluster().equals(owner) && held.networks() == null));
+            .noneMatch(peer ->
+                at(peer).contains(network)
+                    || peer.holdings().stream()
+                        .anyMatch(held -> held.cluster().equals(owner) && held.networks() == null));
   }
 
   /** A fast path for selections that list all networks. */
@@ -309,12 +307,11 @@ public final class NetworkOwners {
     return !owner.isEmpty()
         && !isOwn(network)
         && peers.get().stream()
-            .anyMatch(
-                peer ->
-                    peer.peer().joint() != null
-                        && (peer.cluster().equals(owner)
-                            || behind(peer).contains(owner)
-                            || at(peer).contains(network)));
+            .anyMatch(peer ->
+                peer.peer().joint() != null
+                    && (peer.cluster().equals(owner)
+                        || behind(peer).contains(owner)
+                        || at(peer).contains(network)));
   }
 
   /** Fails as INVALID for a network that {@link #isForeign}. */

@@ -54,15 +54,14 @@ final class NetworksInUse {
     var found = new HashSet<String>();
     state
         .days()
-        .forEach(
-            (day, entry) -> {
-              for (String network : entry.rows() == 0 ? Set.<String>of() : entry.present()) {
-                if (!found.contains(network)
-                    && (!exact.contains(network) || hasRows(state, network, day, entry))) {
-                  found.add(network);
-                }
-              }
-            });
+        .forEach((day, entry) -> {
+          for (String network : entry.rows() == 0 ? Set.<String>of() : entry.present()) {
+            if (!found.contains(network)
+                && (!exact.contains(network) || hasRows(state, network, day, entry))) {
+              found.add(network);
+            }
+          }
+        });
     return found;
   }
 

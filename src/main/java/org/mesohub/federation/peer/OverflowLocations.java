@@ -46,10 +46,8 @@ public final class OverflowLocations {
     Decoded current = cached;
     if (!current.registers.equals(registers)) {
       var daysByCluster = new HashMap<String, NotedDays>();
-      registers.forEach(
-          (name, value) ->
-              daysByCluster.put(
-                  name.substring(NotedDays.OVERFLOW.length()), DaySetStore.read(value)));
+      registers.forEach((name, value) ->
+          daysByCluster.put(name.substring(NotedDays.OVERFLOW.length()), DaySetStore.read(value)));
       current = new Decoded(new TreeMap<>(registers), Map.copyOf(daysByCluster));
       cached = current;
     }
@@ -72,12 +70,11 @@ public final class OverflowLocations {
     return now().keySet().stream()
         .filter(cluster -> !peers.contains(cluster))
         .sorted()
-        .map(
-            cluster ->
-                ("%1$s holds overflow rows from when this cluster was full, but is no longer a"
-                        + " peer, so queries miss them; add it again, or discard the record:"
-                        + " mesohub peer remove %1$s")
-                    .formatted(cluster))
+        .map(cluster ->
+            ("%1$s holds overflow rows from when this cluster was full, but is no longer a"
+                    + " peer, so queries miss them; add it again, or discard the record:"
+                    + " mesohub peer remove %1$s")
+                .formatted(cluster))
         .toList();
   }
 

@@ -237,14 +237,13 @@ public final class PeerClient {
   private <T> Future<T> openWithFailover(Function<Endpoint, Future<T>> opener, int attempts) {
     int index = current.get();
     return openAt(opener, endpoint())
-        .recover(
-            e -> {
-              current.compareAndSet(index, index + 1);
-              return attempts > 1
-                  ? openWithFailover(opener, attempts - 1)
-                      .recover(next -> Future.failedFuture(moreSpecific(e, next)))
-                  : Future.failedFuture(e);
-            });
+        .recover(e -> {
+          current.compareAndSet(index, index + 1);
+          return attempts > 1
+              ? openWithFailover(opener, attempts - 1)
+                  .recover(next -> Future.failedFuture(moreSpecific(e, next)))
+              : Future.failedFuture(e);
+        });
   }
 
   /** An endpoint that is down must not hide the TLS problem of another. */
@@ -270,15 +269,14 @@ public final class PeerClient {
     String where = peer.dial() == Dial.IN ? "through its tunnel" : "to " + endpoint;
     return TlsDiagnosis.PEER
         .diagnose(vertx, address(endpoint), peer.tls() != null, failure)
-        .map(
-            problem ->
-                problem
-                    .map(text -> PeerFailure.connectFailed("cannot connect " + where + ": " + text))
-                    .orElse(
-                        peer.dial() == Dial.IN
-                            ? PeerFailure.connectFailed(NO_TUNNEL)
-                            : PeerFailure.noListener(
-                                "nothing answers at " + endpoint + ": " + failure.getMessage())));
+        .map(problem ->
+            problem
+                .map(text -> PeerFailure.connectFailed("cannot connect " + where + ": " + text))
+                .orElse(
+                    peer.dial() == Dial.IN
+                        ? PeerFailure.connectFailed(NO_TUNNEL)
+                        : PeerFailure.noListener(
+                            "nothing answers at " + endpoint + ": " + failure.getMessage())));
   }
 
   private Future<AnswerCall> query(Endpoint endpoint) {
@@ -289,14 +287,13 @@ public final class PeerClient {
       ServiceMethod<R, Q> method, Endpoint endpoint) {
     return dialled(endpoint)
         .compose(at -> transport.grpc().<Q, R>request(at, method))
-        .map(
-            request -> {
-              String token = peer.token();
-              if (token != null) {
-                request.headers().set("authorization", "Bearer " + token);
-              }
-              return request;
-            });
+        .map(request -> {
+          String token = peer.token();
+          if (token != null) {
+            request.headers().set("authorization", "Bearer " + token);
+          }
+          return request;
+        });
   }
 
   private Future<SocketAddress> dialled(Endpoint endpoint) {
@@ -319,15 +316,14 @@ public final class PeerClient {
     response.exceptionHandler(e -> failed.accept(failure(e)));
     response.errorHandler(
         error -> failed.accept(new PeerFailure(State.UNREACHABLE, "it reset the call: " + error)));
-    response.endHandler(
-        end -> {
-          PeerFailure failure = failure(response);
-          if (failure == null) {
-            ended.run();
-          } else {
-            failed.accept(failure);
-          }
-        });
+    response.endHandler(end -> {
+      PeerFailure failure = failure(response);
+      if (failure == null) {
+        ended.run();
+      } else {
+        failed.accept(failure);
+      }
+    });
   }
 
   /** The failure of an ended response; null if its status is OK. */

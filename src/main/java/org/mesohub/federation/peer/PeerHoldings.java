@@ -67,15 +67,14 @@ public record PeerHoldings(
     }
     var validStations = new HashMap<>(stations);
     var validDays = new HashMap<>(days);
-    next.forEach(
-        (name, cluster) -> {
-          if (!cluster.equals(clusters.get(name))) {
-            cluster.known().forEach(validDays::remove);
-            cluster.known().stream()
-                .filter(network -> !networks(name).contains(network))
-                .forEach(validStations::remove);
-          }
-        });
+    next.forEach((name, cluster) -> {
+      if (!cluster.equals(clusters.get(name))) {
+        cluster.known().forEach(validDays::remove);
+        cluster.known().stream()
+            .filter(network -> !networks(name).contains(network))
+            .forEach(validStations::remove);
+      }
+    });
     return new PeerHoldings(next, validStations, formerIds, validDays);
   }
 
@@ -115,10 +114,9 @@ public record PeerHoldings(
     for (Map.Entry<Day, DayEntry> day : dayList.items()) {
       day.getValue().present().stream()
           .filter(owned::contains)
-          .forEach(
-              network ->
-                  held.computeIfAbsent(network, absent -> new TreeSet<>())
-                      .add(day.getKey().epochDay()));
+          .forEach(network ->
+              held.computeIfAbsent(network, absent -> new TreeSet<>())
+                  .add(day.getKey().epochDay()));
     }
     return new PeerHoldings(
         clusters,

@@ -77,36 +77,34 @@ public record PeerListClient(Vertx vertx, String cluster, Map<String, PeerClient
             "its response has not arrived")
         .map(all -> all.stream().map(one -> LinkMessages.toLocal(tracker, names, one)).toList())
         .map(decode)
-        .map(
-            list -> {
-              tracker.onResponse();
-              tracker.breaker().succeeded();
-              if (counted) {
-                tracker.endQuery(list.items().size(), true);
-              } else {
-                tracker.releaseQuery();
-              }
-              return list;
-            })
-        .recover(
-            e -> {
-              call.close();
-              PeerFailure failure = PeerClient.failure(e);
-              if (failure.isPeerFault()) {
-                tracker.breaker().failed(System.nanoTime());
-              } else {
-                tracker.breaker().released();
-                if (failure.state() == State.TIMEOUT) {
-                  tracker.tripIfHung();
-                }
-              }
-              if (counted) {
-                tracker.endQuery(0, failure.state() == State.DUPLICATE);
-              } else {
-                tracker.releaseQuery();
-              }
-              return failedOutcome(tracker, failure.state(), String.valueOf(failure.getMessage()));
-            })
+        .map(list -> {
+          tracker.onResponse();
+          tracker.breaker().succeeded();
+          if (counted) {
+            tracker.endQuery(list.items().size(), true);
+          } else {
+            tracker.releaseQuery();
+          }
+          return list;
+        })
+        .recover(e -> {
+          call.close();
+          PeerFailure failure = PeerClient.failure(e);
+          if (failure.isPeerFault()) {
+            tracker.breaker().failed(System.nanoTime());
+          } else {
+            tracker.breaker().released();
+            if (failure.state() == State.TIMEOUT) {
+              tracker.tripIfHung();
+            }
+          }
+          if (counted) {
+            tracker.endQuery(0, failure.state() == State.DUPLICATE);
+          } else {
+            tracker.releaseQuery();
+          }
+          return failedOutcome(tracker, failure.state(), String.valueOf(failure.getMessage()));
+        })
         .andThen(done -> tracker.endWait());
   }
 

@@ -34,16 +34,15 @@ public final class PeerOutcomes {
     outcomes.addAll(downstream);
 
     if (origin) {
-      outcomes.replaceAll(
-          outcome ->
-              outcome.state() == State.DUPLICATE && isMissing(outcomes, outcome.cluster())
-                  ? new PeerOutcome(
-                      outcome.cluster(),
-                      State.PARTIAL,
-                      outcome.rows(),
-                      "it reported the query as a duplicate, but no response arrived by another"
-                          + " route")
-                  : outcome);
+      outcomes.replaceAll(outcome ->
+          outcome.state() == State.DUPLICATE && isMissing(outcomes, outcome.cluster())
+              ? new PeerOutcome(
+                  outcome.cluster(),
+                  State.PARTIAL,
+                  outcome.rows(),
+                  "it reported the query as a duplicate, but no response arrived by another"
+                      + " route")
+              : outcome);
     }
     return outcomes;
   }

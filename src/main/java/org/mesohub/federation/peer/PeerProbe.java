@@ -78,48 +78,44 @@ public final class PeerProbe {
         .await(
             client
                 .open(FederationServiceGrpcClient.Query)
-                .compose(
-                    opened -> {
-                      call.set(opened);
-                      opened.end(FederationCodec.write(query));
-                      return opened.response();
-                    })
+                .compose(opened -> {
+                  call.set(opened);
+                  opened.end(FederationCodec.write(query));
+                  return opened.response();
+                })
                 .compose(PeerProbe::end),
             "it has not responded to a probe query")
-        .onFailure(
-            e -> {
-              GrpcClientRequest<?, ?> opened = call.get();
-              if (opened != null) {
-                opened.cancel();
-              }
-            });
+        .onFailure(e -> {
+          GrpcClientRequest<?, ?> opened = call.get();
+          if (opened != null) {
+            opened.cancel();
+          }
+        });
   }
 
   private static Future<Void> end(GrpcClientResponse<?, QueryResponse> response) {
     response.messageHandler(message -> {});
     return response
         .end()
-        .transform(
-            (ended, e) -> {
-              PeerFailure failure =
-                  e == null || response.status() != null
-                      ? PeerClient.failure(response)
-                      : PeerClient.failure(e);
-              return failure == null ? Future.succeededFuture() : Future.failedFuture(failure);
-            });
+        .transform((ended, e) -> {
+          PeerFailure failure =
+              e == null || response.status() != null
+                  ? PeerClient.failure(response)
+                  : PeerClient.failure(e);
+          return failure == null ? Future.succeededFuture() : Future.failedFuture(failure);
+        });
   }
 
   /** Pings a peer over the 2018 contract, with {@code cluster} as the sender. */
   public static Future<Response> ping(PeerClient client, String cluster) {
     return client
         .<Request, Response>open(CommunicationServiceGrpcClient.ping)
-        .compose(
-            request ->
-                request.send(
-                    Request.newBuilder()
-                        .setFromSender(cluster)
-                        .setPing(PingRequest.newBuilder().setMsg(cluster))
-                        .build()))
+        .compose(request ->
+            request.send(
+                Request.newBuilder()
+                    .setFromSender(cluster)
+                    .setPing(PingRequest.newBuilder().setMsg(cluster))
+                    .build()))
         .compose(response -> response.last());
   }
 }

@@ -50,9 +50,8 @@ public final class PeerRoutes {
 
   private static boolean passesOn(PeerTracker peer) {
     return peer.announced().stream()
-        .anyMatch(
-            one ->
-                peer.isForeign(one) && !QualifiedName.owner(one.network()).equals(peer.cluster()));
+        .anyMatch(one ->
+            peer.isForeign(one) && !QualifiedName.owner(one.network()).equals(peer.cluster()));
   }
 
   private static Routes.Offer offer(PeerTracker peer) {

@@ -28,19 +28,18 @@ public final class PeerStream<Q, R> {
     long millis = budget.millisUntilDeadline();
     client
         .<Q, R>open(method)
-        .onSuccess(
-            opened -> {
-              request = opened;
-              if (closed) {
-                opened.cancel();
-                return;
-              }
-              if (millis != WaitBudget.NO_DEADLINE) {
-                opened.timeout(millis, TimeUnit.MILLISECONDS);
-              }
-              opened.response().onSuccess(this::listen).onFailure(this::failed);
-              opened.end(message);
-            })
+        .onSuccess(opened -> {
+          request = opened;
+          if (closed) {
+            opened.cancel();
+            return;
+          }
+          if (millis != WaitBudget.NO_DEADLINE) {
+            opened.timeout(millis, TimeUnit.MILLISECONDS);
+          }
+          opened.response().onSuccess(this::listen).onFailure(this::failed);
+          opened.end(message);
+        })
         .onFailure(this::failed);
   }
 

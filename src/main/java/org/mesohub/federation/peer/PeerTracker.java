@@ -463,20 +463,19 @@ public final class PeerTracker {
     remembered()
         .with(view())
         .clusters()
-        .forEach(
-            (name, cluster) -> {
-              var ids = new HashMap<>(remembered.stations());
-              ids.keySet().retainAll(cluster.known());
-              all.add(
-                  new KnownHoldings(
-                      name,
-                      cluster(),
-                      cluster.hops(),
-                      cluster.networks(),
-                      ids,
-                      remembered.formerIds(),
-                      silentMillis(name)));
-            });
+        .forEach((name, cluster) -> {
+          var ids = new HashMap<>(remembered.stations());
+          ids.keySet().retainAll(cluster.known());
+          all.add(
+              new KnownHoldings(
+                  name,
+                  cluster(),
+                  cluster.hops(),
+                  cluster.networks(),
+                  ids,
+                  remembered.formerIds(),
+                  silentMillis(name)));
+        });
     return all;
   }
 
@@ -726,17 +725,16 @@ public final class PeerTracker {
         current.digest() == null ? -1 : (nowNanos - current.confirmedNanos()) / 1_000_000,
         identityLog.clockAheadMicros() / 1_000,
         current.behind().stream()
-            .map(
-                other ->
-                    new Reachable(
-                        other.view().peer(),
-                        other.hops(),
-                        other.view().version(),
-                        other.view().digest() == null
-                            ? -1
-                            : (nowNanos - other.view().confirmedNanos()) / 1_000_000,
-                        other.view().digest(),
-                        null))
+            .map(other ->
+                new Reachable(
+                    other.view().peer(),
+                    other.hops(),
+                    other.view().version(),
+                    other.view().digest() == null
+                        ? -1
+                        : (nowNanos - other.view().confirmedNanos()) / 1_000_000,
+                    other.view().digest(),
+                    null))
             .toList(),
         quiet(),
         isInOrder(current, nowNanos)

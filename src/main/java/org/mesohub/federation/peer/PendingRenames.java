@@ -54,10 +54,9 @@ public final class PendingRenames {
   public boolean concernsAny(PeerTracker peer, long commit) {
     return renames.get().current().entrySet().stream()
             .filter(one -> isStored(one.getKey()))
-            .anyMatch(
-                one ->
-                    peer.announced().stream()
-                        .anyMatch(offered -> offered.network().equals(one.getValue())))
+            .anyMatch(one ->
+                peer.announced().stream()
+                    .anyMatch(offered -> offered.network().equals(one.getValue())))
         || isRenamedAfter(commit);
   }
 

@@ -226,13 +226,11 @@ public final class SharingPolicies implements PassedPolicies {
   /** The networks of current and former partners of which rows are stored here. */
   private Stream<String> copies() {
     return commits.now().registers().startingWith(Sharing.GIVEN).entrySet().stream()
-        .flatMap(
-            source ->
-                text(source.getValue())
-                    .lines()
-                    .filter(
-                        network ->
-                            source.getKey().equals(Sharing.GIVEN + QualifiedName.owner(network))));
+        .flatMap(source ->
+            text(source.getValue())
+                .lines()
+                .filter(network ->
+                    source.getKey().equals(Sharing.GIVEN + QualifiedName.owner(network))));
   }
 
   /** The peers to which a request with this path is forwarded: those that may add to its result. */
@@ -318,17 +316,14 @@ public final class SharingPolicies implements PassedPolicies {
               .filter(network -> !shares.received().containsKey(network))
               .map(QualifiedName::owner)
               // An owner that is not a partner may be behind any peer.
-              .anyMatch(
-                  owner ->
-                      owner.equals(peer.cluster())
-                          || !(owner.isEmpty() || shares.isPartner(owner)));
+              .anyMatch(owner ->
+                  owner.equals(peer.cluster()) || !(owner.isEmpty() || shares.isPartner(owner)));
     }
     return peer.announced().stream()
-        .anyMatch(
-            one ->
-                one.grants().contains(Grant.FORWARD)
-                    && access.allows(one.network())
-                    && (shares.transit() || shares.isForeign(one.network())));
+        .anyMatch(one ->
+            one.grants().contains(Grant.FORWARD)
+                && access.allows(one.network())
+                && (shares.transit() || shares.isForeign(one.network())));
   }
 
   @Override
@@ -397,18 +392,17 @@ public final class SharingPolicies implements PassedPolicies {
     now()
         .partners()
         .getOrDefault(peer, Map.of())
-        .forEach(
-            (network, grants) -> {
-              boolean anonymous = grants.contains(Grant.ANONYMOUS);
-              if (!grants.contains(Grant.FORWARD)
-                  || !(anonymous || policy.closed().containsKey(network))) {
-                var readers = new TreeSet<>(List.of(BY_SHARE, peer, settings.cluster()));
-                if (anonymous) {
-                  readers.add(Ticket.ANONYMOUS);
-                }
-                limits.put(network, readers);
-              }
-            });
+        .forEach((network, grants) -> {
+          boolean anonymous = grants.contains(Grant.ANONYMOUS);
+          if (!grants.contains(Grant.FORWARD)
+              || !(anonymous || policy.closed().containsKey(network))) {
+            var readers = new TreeSet<>(List.of(BY_SHARE, peer, settings.cluster()));
+            if (anonymous) {
+              readers.add(Ticket.ANONYMOUS);
+            }
+            limits.put(network, readers);
+          }
+        });
     return policy.and(new Sharing(limits));
   }
 
@@ -466,10 +460,8 @@ public final class SharingPolicies implements PassedPolicies {
     var closed = new HashMap<String, Collection<String>>(sent.closed());
     closed
         .entrySet()
-        .removeIf(
-            one ->
-                one.getValue().contains(BY_SHARE)
-                    && QualifiedName.owner(one.getKey()).equals(from));
+        .removeIf(one ->
+            one.getValue().contains(BY_SHARE) && QualifiedName.owner(one.getKey()).equals(from));
     var allowed = new Sharing(closed);
     updateRegister(
         Sharing.CLOSED + from, stored -> Sharing.of(stored).with(networks, allowed).toText());
@@ -488,10 +480,9 @@ public final class SharingPolicies implements PassedPolicies {
     stored.retainAll(replicated);
     Partner partner = settings.partners().get().get(from);
     if (partner != null) { // it has no say in own networks, even if it once pushed rows of them
-      stored.removeIf(
-          network ->
-              !QualifiedName.owner(network).equals(from)
-                  && !partner.granted(Grant.JOINT).contains(network));
+      stored.removeIf(network ->
+          !QualifiedName.owner(network).equals(from)
+              && !partner.granted(Grant.JOINT).contains(network));
     }
     keep(from, stored, allowed);
     return replicated;
@@ -508,14 +499,13 @@ public final class SharingPolicies implements PassedPolicies {
   /** Updates a register, which costs a log entry only if its value changes. */
   private void updateRegister(String register, UnaryOperator<String> change) {
     boolean written =
-        Optimistic.retry(
-            () -> {
-              Registers before = commits.now().registers();
-              String stored = text(before.get(register));
-              String next = change.apply(stored);
-              return next.equals(stored)
-                  || commits.set(before.change(register, ByteString.copyFromUtf8(next)));
-            });
+        Optimistic.retry(() -> {
+          Registers before = commits.now().registers();
+          String stored = text(before.get(register));
+          String next = change.apply(stored);
+          return next.equals(stored)
+              || commits.set(before.change(register, ByteString.copyFromUtf8(next)));
+        });
     if (!written) {
       throw ApiException.unavailable("the access policy of these rows could not be recorded");
     }
@@ -543,11 +533,10 @@ public final class SharingPolicies implements PassedPolicies {
   /** The networks that deletions name: a peer needs those even where no row is left. */
   public Stream<String> networksOfDeletions() {
     return commits.now().tombstones().stream()
-        .flatMap(
-            tombstone ->
-                Stream.concat(
-                    tombstone.networks().stream(),
-                    tombstone.stations().stream().map(StationSelector::network)));
+        .flatMap(tombstone ->
+            Stream.concat(
+                tombstone.networks().stream(),
+                tombstone.stations().stream().map(StationSelector::network)));
   }
 
   /**
@@ -571,18 +560,17 @@ public final class SharingPolicies implements PassedPolicies {
     var remarks = new ArrayList<String>();
     Partner.KIND
         .in(commits.now().registers())
-        .forEach(
-            (name, partner) -> {
-              if (partner.hasInvitation()) {
-                long expires = partner.getInvitation().getExpiresUs();
-                remarks.add(
-                    "the invitation of %1$s %2$s %3$s; mesohub peer remove %1$s cancels it"
-                        .formatted(
-                            name,
-                            expires > nowMicros ? "is pending until" : "expired at",
-                            Instant.ofEpochSecond(expires / 1_000_000)));
-              }
-            });
+        .forEach((name, partner) -> {
+          if (partner.hasInvitation()) {
+            long expires = partner.getInvitation().getExpiresUs();
+            remarks.add(
+                "the invitation of %1$s %2$s %3$s; mesohub peer remove %1$s cancels it"
+                    .formatted(
+                        name,
+                        expires > nowMicros ? "is pending until" : "expired at",
+                        Instant.ofEpochSecond(expires / 1_000_000)));
+          }
+        });
     for (PeerTracker peer : trackers.get()) {
       Set<String> joint = peer.peer().joint();
       if (peer.announced().isEmpty()) {

@@ -52,44 +52,42 @@ public final class SingleResponseCalls {
   public <Q, R> Future<R> begin(ServiceMethod<R, Q> method, List<Q> messages) {
     Promise<R> result = Promise.promise();
     var opened = new AtomicReference<@Nullable GrpcClientRequest<Q, R>>();
-    context.runOnContext(
-        v -> {
-          Endpoint endpoint = client.endpoint();
-          long timer =
-              vertx.setTimer(
-                  CALL_MS,
-                  timeoutId -> {
-                    GrpcClientRequest<Q, R> request = opened.get();
-                    if (result.tryFail(
-                        new PeerFailure(
-                            State.TIMEOUT, "it has not responded for " + CALL_MS + " ms"))) {
-                      client.abandon(endpoint);
-                      if (request != null) {
-                        request.cancel();
-                      }
-                    }
-                  });
-          result.future().onComplete(done -> vertx.cancelTimer(timer));
-          client
-              .<Q, R>open(method)
-              .onSuccess(
-                  request -> {
-                    opened.set(request);
-                    if (result.future().isComplete()) {
-                      request.cancel();
-                      return;
-                    }
-                    request.timeout(CALL_MS, TimeUnit.MILLISECONDS);
-                    request
-                        .response()
-                        .onSuccess(response -> listen(response, result))
-                        .onFailure(e -> result.tryFail(PeerClient.failure(e)));
-                    int last = messages.size() - 1;
-                    messages.subList(0, last).forEach(request::write);
-                    request.end(messages.get(last));
-                  })
-              .onFailure(e -> result.tryFail(PeerClient.failure(e)));
-        });
+    context.runOnContext(v -> {
+      Endpoint endpoint = client.endpoint();
+      long timer =
+          vertx.setTimer(
+              CALL_MS,
+              timeoutId -> {
+                GrpcClientRequest<Q, R> request = opened.get();
+                if (result.tryFail(
+                    new PeerFailure(
+                        State.TIMEOUT, "it has not responded for " + CALL_MS + " ms"))) {
+                  client.abandon(endpoint);
+                  if (request != null) {
+                    request.cancel();
+                  }
+                }
+              });
+      result.future().onComplete(done -> vertx.cancelTimer(timer));
+      client
+          .<Q, R>open(method)
+          .onSuccess(request -> {
+            opened.set(request);
+            if (result.future().isComplete()) {
+              request.cancel();
+              return;
+            }
+            request.timeout(CALL_MS, TimeUnit.MILLISECONDS);
+            request
+                .response()
+                .onSuccess(response -> listen(response, result))
+                .onFailure(e -> result.tryFail(PeerClient.failure(e)));
+            int last = messages.size() - 1;
+            messages.subList(0, last).forEach(request::write);
+            request.end(messages.get(last));
+          })
+          .onFailure(e -> result.tryFail(PeerClient.failure(e)));
+    });
     return result.future();
   }
 

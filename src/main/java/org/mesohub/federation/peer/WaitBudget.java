@@ -110,10 +110,9 @@ public final class WaitBudget {
     future.onComplete(promise::tryComplete, e -> promise.tryFail(PeerClient.failure(e)));
     return promise
         .future()
-        .andThen(
-            done -> {
-              vertx.cancelTimer(timer);
-              remainingNanos -= System.nanoTime() - began;
-            });
+        .andThen(done -> {
+          vertx.cancelTimer(timer);
+          remainingNanos -= System.nanoTime() - began;
+        });
   }
 }

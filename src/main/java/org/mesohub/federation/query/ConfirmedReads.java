@@ -96,25 +96,23 @@ public final class ConfirmedReads {
     Future<Boolean> peek() {
       return read.begin()
           .compose(result -> PeekedResult.of(result, workers))
-          .map(
-              result -> {
-                held.set(result);
-                if (!result.isEmpty()) {
-                  vertx.setTimer(HOLD_MS, timer -> release());
-                }
-                return result.isEmpty();
-              });
+          .map(result -> {
+            held.set(result);
+            if (!result.isEmpty()) {
+              vertx.setTimer(HOLD_MS, timer -> release());
+            }
+            return result.isEmpty();
+          });
     }
 
     Future<PreparedRead> orReplanned() {
       return confirmed
           .get()
-          .map(
-              replanned -> {
-                boolean same = isSame(replanned);
-                (same ? replanned : this).close();
-                return same ? this : replanned;
-              });
+          .map(replanned -> {
+            boolean same = isSame(replanned);
+            (same ? replanned : this).close();
+            return same ? this : replanned;
+          });
     }
 
     private boolean isSame(PreparedRead other) {
@@ -143,33 +141,30 @@ public final class ConfirmedReads {
       result.close();
       return confirmed
           .get()
-          .compose(
-              replanned ->
-                  (isSame(replanned)
-                          ? Future.<AnswerStream>succeededFuture(result)
-                          : unlessClosed(replanned.begin(), replanned::close))
-                      .onComplete(begun -> replanned.close()));
+          .compose(replanned ->
+              (isSame(replanned)
+                      ? Future.<AnswerStream>succeededFuture(result)
+                      : unlessClosed(replanned.begin(), replanned::close))
+                  .onComplete(begun -> replanned.close()));
     }
 
     /** Fails a step that {@link #close} cancelled, because its result would look empty. */
     private <T extends AnswerStream> Future<T> unlessClosed(Future<T> step, Runnable cancel) {
       var cancelled = new AtomicBoolean();
       Future.fromCompletionStage(closed, vertx.getOrCreateContext())
-          .onSuccess(
-              ignored -> {
-                if (!step.isComplete()) {
-                  cancelled.set(true);
-                  cancel.run();
-                }
-              });
-      return step.map(
-          result -> {
-            if (cancelled.get()) {
-              result.close();
-              throw ApiException.unavailable("the read was cancelled; send it again");
+          .onSuccess(ignored -> {
+            if (!step.isComplete()) {
+              cancelled.set(true);
+              cancel.run();
             }
-            return result;
           });
+      return step.map(result -> {
+        if (cancelled.get()) {
+          result.close();
+          throw ApiException.unavailable("the read was cancelled; send it again");
+        }
+        return result;
+      });
     }
 
     private void release() {

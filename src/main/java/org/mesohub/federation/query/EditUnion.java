@@ -87,12 +87,11 @@ record EditUnion(
     var next = new Ledger(all);
     var days = new HashMap<>(disputed);
     Stream.concat(Stream.of(new Report(localHoldings, localEdits)), peers.stream())
-        .forEach(
-            report ->
-                differences(next, new Ledger(report.edits))
-                    .map(EditUnion::days)
-                    .filter(report::mayHold)
-                    .forEach(affected -> add(days, affected)));
+        .forEach(report ->
+            differences(next, new Ledger(report.edits))
+                .map(EditUnion::days)
+                .filter(report::mayHold)
+                .forEach(affected -> add(days, affected)));
     return new EditUnion(local, moves, outdated, next, days);
   }
 
@@ -103,10 +102,9 @@ record EditUnion(
     }
     Predicate<StationKey> isOutdated = outdated.get();
     return localMoves.stream()
-        .filter(
-            move ->
-                !isOutdated.test(move.station())
-                    || peers.stream().noneMatch(peer -> peer.mayHold(days(move))))
+        .filter(move ->
+            !isOutdated.test(move.station())
+                || peers.stream().noneMatch(peer -> peer.mayHold(days(move))))
         .toList();
   }
 

@@ -135,9 +135,8 @@ public final class FanOut {
             .map(share -> new EditUnion.Report(share.networksByDay(), List.of()))
             .toList();
     return withReportedEdits(request, plan, unknown)
-        .compose(
-            known ->
-                prepare(request, known, known.part(request.query(), request.order()), Pass.FIRST));
+        .compose(known ->
+            prepare(request, known, known.part(request.query(), request.order()), Pass.FIRST));
   }
 
   /**
@@ -176,26 +175,22 @@ public final class FanOut {
     // The merge needs key order.
     return request
         .prepareLocal(part.hinting(ScanHint.NONE))
-        .map(
-            read ->
-                new FederatedRead(
-                    read,
-                    name,
-                    request.reach().deadlineNanos(),
-                    validator,
-                    // Take the local query slot first: never wait for it while holding a peer's.
-                    onCancel ->
-                        read.begin()
-                            .compose(
-                                local ->
-                                    queryPeers(
-                                        request.withCancelHook(onCancel), plan, part, local, pass))
-                            .andThen(
-                                begun -> {
-                                  if (begun.succeeded()) {
-                                    validator.follow(begun.result()::peers);
-                                  }
-                                })));
+        .map(read ->
+            new FederatedRead(
+                read,
+                name,
+                request.reach().deadlineNanos(),
+                validator,
+                // Take the local query slot first: never wait for it while holding a peer's.
+                onCancel ->
+                    read.begin()
+                        .compose(local ->
+                            queryPeers(request.withCancelHook(onCancel), plan, part, local, pass))
+                        .andThen(begun -> {
+                          if (begun.succeeded()) {
+                            validator.follow(begun.result()::peers);
+                          }
+                        })));
   }
 
   private Future<AnswerStream> queryPeers(
@@ -217,17 +212,16 @@ public final class FanOut {
       return begun
           .andThen(done -> vertx.cancelTimer(timer))
           .compose(started -> withReportedEdits(request, plan, reports(plan, subqueries)))
-          .compose(
-              known -> {
-                Query needed = pass.restarts < 0 ? part : needed(request, known, part);
-                if (!needed.equals(part)) {
-                  cancel.run();
-                  return restart(request, known, needed, pass);
-                }
-                return part.versions() == null
-                    ? Future.succeededFuture(mergeRows(request, known, local, subqueries, sources))
-                    : mergeVersions(request, known, local, subqueries, pass.first);
-              })
+          .compose(known -> {
+            Query needed = pass.restarts < 0 ? part : needed(request, known, part);
+            if (!needed.equals(part)) {
+              cancel.run();
+              return restart(request, known, needed, pass);
+            }
+            return part.versions() == null
+                ? Future.succeededFuture(mergeRows(request, known, local, subqueries, sources))
+                : mergeVersions(request, known, local, subqueries, pass.first);
+          })
           .onFailure(e -> cancel.run());
     } catch (RuntimeException e) {
       cancel.run();
@@ -240,11 +234,10 @@ public final class FanOut {
     if (subqueries.stream().anyMatch(PeerSubquery::isStalled)) {
       skipping
           .apply(request)
-          .onSuccess(
-              ticket ->
-                  subqueries.stream()
-                      .filter(sub -> sub.isStalled() && !ticket.mayAsk(sub.cluster()))
-                      .forEach(PeerSubquery::dismiss));
+          .onSuccess(ticket ->
+              subqueries.stream()
+                  .filter(sub -> sub.isStalled() && !ticket.mayAsk(sub.cluster()))
+                  .forEach(PeerSubquery::dismiss));
     }
   }
 
@@ -351,31 +344,23 @@ public final class FanOut {
             ? unknown(query.quality().stored(query.variables()), merge.columns())
             : List.of();
     return requireLocally(request, unknown)
-        .transform(
-            checked -> {
-              if (checked.succeeded()) {
-                return request.order() == Order.KEYS
-                    ? Future.succeededFuture(result)
-                    : LatestSearch.of(result, merge, query, reader(request, plan), workers);
-              }
-              // A common name or a heading gets here only to test whether the selection has it.
-              if (unknown.stream()
-                  .anyMatch(
-                      name ->
-                          !VariableNames.common(name).isEmpty()
-                              || !CustomNames.of(name).equals(name))) {
-                return Future.failedFuture(checked.cause());
-              }
-              result.close(); // frees the query slots for the search
-              return requireAnywhere(request, unknown)
-                  .compose(
-                      known ->
-                          restart(
-                              request,
-                              plan,
-                              plan.versions(query, request.order()),
-                              Pass.FOLLOW_UP));
-            });
+        .transform(checked -> {
+          if (checked.succeeded()) {
+            return request.order() == Order.KEYS
+                ? Future.succeededFuture(result)
+                : LatestSearch.of(result, merge, query, reader(request, plan), workers);
+          }
+          // A common name or a heading gets here only to test whether the selection has it.
+          if (unknown.stream()
+              .anyMatch(name ->
+                  !VariableNames.common(name).isEmpty() || !CustomNames.of(name).equals(name))) {
+            return Future.failedFuture(checked.cause());
+          }
+          result.close(); // frees the query slots for the search
+          return requireAnywhere(request, unknown)
+              .compose(known ->
+                  restart(request, plan, plan.versions(query, request.order()), Pass.FOLLOW_UP));
+        });
   }
 
   private List<VersionMerge.Input> inputs(
@@ -436,10 +421,8 @@ public final class FanOut {
         pushed == null
             ? List.of()
             : DeletionExchange.outgoing(localContext.deletions(), peer.cluster(), pushed)
-                .map(
-                    t ->
-                        new Tombstone(
-                            Long.MAX_VALUE, t.range(), t.networks(), t.stations(), author))
+                .map(t ->
+                    new Tombstone(Long.MAX_VALUE, t.range(), t.networks(), t.stations(), author))
                 .toList(),
         Set.of());
   }
@@ -457,11 +440,10 @@ public final class FanOut {
     Query all = Query.builder(Selection.ALL).variables(variables).rules(RuleMode.RAW).build();
     return router
         .apply(request.followUp(all.asVersions(VersionRead.UNFILTERED), Order.KEYS))
-        .compose(
-            found -> {
-              found.close();
-              return requireLocally(request, unknown(variables, found.header().columns()));
-            });
+        .compose(found -> {
+          found.close();
+          return requireLocally(request, unknown(variables, found.header().columns()));
+        });
   }
 
   /** Fails for a variable that this cluster lacks. */

@@ -68,9 +68,8 @@ public record FanOutPlan(
             ? VersionRead.UNFILTERED
             : new VersionRead(
                 parts.stream()
-                    .map(
-                        part ->
-                            new VersionRead.Days(part.firstDay(), part.lastDay(), part.networks()))
+                    .map(part ->
+                        new VersionRead.Days(part.firstDay(), part.lastDay(), part.networks()))
                     .toList());
     return new FanOutPlan(
         shares,

@@ -61,16 +61,14 @@ final class FederatedRead implements PreparedRead {
   public Future<AnswerStream> begin() {
     Context context = Vertx.currentContext();
     return begin
-        .apply(
-            action ->
-                onCancel(context == null ? action : () -> context.runOnContext(v -> action.run())))
-        .andThen(
-            result -> {
-              synchronized (this) {
-                begun = true;
-                cancellations.clear();
-              }
-            });
+        .apply(action ->
+            onCancel(context == null ? action : () -> context.runOnContext(v -> action.run())))
+        .andThen(result -> {
+          synchronized (this) {
+            begun = true;
+            cancellations.clear();
+          }
+        });
   }
 
   private void onCancel(Runnable action) {

@@ -180,17 +180,15 @@ final class FederatedResult implements AnswerStream {
       Future<@Nullable AnswerBatch> next =
           source == 0 ? localRows.next(this::qualify) : responding.get(source - 1).next();
       fetches.add(
-          next.map(
-              batch -> {
-                if (batch == null) {
-                  merge.end(source);
-                } else {
-                  fetchedCells +=
-                      BATCH_CELLS + (long) batch.rows().rows() * header.columns().size();
-                  merge.give(source, batch);
-                }
-                return batch;
-              }));
+          next.map(batch -> {
+            if (batch == null) {
+              merge.end(source);
+            } else {
+              fetchedCells += BATCH_CELLS + (long) batch.rows().rows() * header.columns().size();
+              merge.give(source, batch);
+            }
+            return batch;
+          }));
     }
     return fetches.isEmpty() ? Future.succeededFuture() : Future.join(fetches).mapEmpty();
   }

@@ -128,29 +128,25 @@ public record ForwardedQueryHandler(
     Duration timeout = settings.patience(relayed.patienceMillis());
     var request = new Request(node, query, Order.KEYS, Scope.ALL, ticket, timeout, reach);
     return node.version()
-        .compose(
-            version -> {
-              String own = policies.version() + " " + version.epoch() + " " + ticket.path();
-              List<PeerTracker> sources = policies.sources(ticket.path());
-              if (sources.isEmpty()) {
-                return Future.succeededFuture(own);
-              }
-              List<String> generations =
-                  sources.stream().map(ForwardedQueryHandler::generations).toList();
-              return forwarder
-                  .among(sources)
-                  .tag(request, filter)
-                  .map(
-                      behind -> {
-                        if (behind.isEmpty()) {
-                          throw ApiException.unavailable(
-                              "a cluster behind "
-                                  + settings.cluster()
-                                  + " has no tag; query the rows");
-                        }
-                        return own + generations + query.selection() + behind;
-                      });
-            });
+        .compose(version -> {
+          String own = policies.version() + " " + version.epoch() + " " + ticket.path();
+          List<PeerTracker> sources = policies.sources(ticket.path());
+          if (sources.isEmpty()) {
+            return Future.succeededFuture(own);
+          }
+          List<String> generations =
+              sources.stream().map(ForwardedQueryHandler::generations).toList();
+          return forwarder
+              .among(sources)
+              .tag(request, filter)
+              .map(behind -> {
+                if (behind.isEmpty()) {
+                  throw ApiException.unavailable(
+                      "a cluster behind " + settings.cluster() + " has no tag; query the rows");
+                }
+                return own + generations + query.selection() + behind;
+              });
+        });
   }
 
   /**
@@ -176,18 +172,14 @@ public record ForwardedQueryHandler(
       NetworkAccess access,
       Disclosures disclosures,
       Forwarder forwarder) {
-    return result.compose(
-        rows ->
-            forwarder
-                .edits(query)
-                .map(
-                    all ->
-                        all.stream()
-                            .filter(edit -> access.allows(edit.station().network()))
-                            .toList())
-                .map(disclosures::edits)
-                .map(own -> ResultWithEdits.of(rows, own))
-                .onFailure(e -> rows.close()));
+    return result.compose(rows ->
+        forwarder
+            .edits(query)
+            .map(all ->
+                all.stream().filter(edit -> access.allows(edit.station().network())).toList())
+            .map(disclosures::edits)
+            .map(own -> ResultWithEdits.of(rows, own))
+            .onFailure(e -> rows.close()));
   }
 
   /** Filtering the rows is not enough: the header would list the columns of denied networks. */
@@ -200,15 +192,14 @@ public record ForwardedQueryHandler(
     return (forwards || only != null
             ? Future.succeededFuture(only != null && named.isEmpty() ? only : named)
             : candidates(node, requested))
-        .map(
-            all -> {
-              SortedSet<String> networks = access.among(all);
-              TimeRange range = networks.isEmpty() ? new TimeRange(0, 0) : requested.range();
-              return query.of(
-                  new Selection(
-                      range, requested.stations(), networks, requested.bbox(), requested.where()),
-                  query.limit());
-            });
+        .map(all -> {
+          SortedSet<String> networks = access.among(all);
+          TimeRange range = networks.isEmpty() ? new TimeRange(0, 0) : requested.range();
+          return query.of(
+              new Selection(
+                  range, requested.stations(), networks, requested.bbox(), requested.where()),
+              query.limit());
+        });
   }
 
   /** The networks of which this cluster may contribute rows, deletions or listed positions. */
@@ -220,16 +211,14 @@ public record ForwardedQueryHandler(
         selection.bbox() == null
             ? Future.succeededFuture(List.of())
             : node.readableStations(Selection.ALL).map(ReadableStations::stations);
-    return listed.compose(
-        stations ->
-            node.networks()
-                .map(
-                    stored -> {
-                      var networks = new TreeSet<>(stored);
-                      stations.forEach(station -> networks.add(station.key().network()));
-                      policies.networksOfDeletions().forEach(networks::add);
-                      return networks;
-                    }));
+    return listed.compose(stations ->
+        node.networks()
+            .map(stored -> {
+              var networks = new TreeSet<>(stored);
+              stations.forEach(station -> networks.add(station.key().network()));
+              policies.networksOfDeletions().forEach(networks::add);
+              return networks;
+            }));
   }
 
   /** Narrows a selection to the range of days and the union of networks that the parts cover. */

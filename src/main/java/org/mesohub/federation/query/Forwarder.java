@@ -121,14 +121,12 @@ public final class Forwarder {
       return request.prepareLocal(request.query());
     }
     return skippingUnaffected(request)
-        .compose(
-            routed ->
-                plan(routed, wanted, filter, observer)
-                    .compose(
-                        plan ->
-                            plan.shares().isEmpty()
-                                ? routed.prepareLocal(routed.query())
-                                : fanOut.prepare(routed, plan)));
+        .compose(routed ->
+            plan(routed, wanted, filter, observer)
+                .compose(plan ->
+                    plan.shares().isEmpty()
+                        ? routed.prepareLocal(routed.query())
+                        : fanOut.prepare(routed, plan)));
   }
 
   /** The tag of the peers that a request would query, and of their parts; empty if one has none. */
@@ -137,14 +135,12 @@ public final class Forwarder {
     return wanted == null
         ? Future.succeededFuture("")
         : skippingUnaffected(request)
-            .compose(
-                routed ->
-                    plan(routed, wanted, filter, RouteCounts.UNCOUNTED)
-                        .compose(
-                            plan ->
-                                plan.shares().isEmpty()
-                                    ? Future.succeededFuture("no peers")
-                                    : tags.new Read(routed, plan, plan.name()).tag(true)));
+            .compose(routed ->
+                plan(routed, wanted, filter, RouteCounts.UNCOUNTED)
+                    .compose(plan ->
+                        plan.shares().isEmpty()
+                            ? Future.succeededFuture("no peers")
+                            : tags.new Read(routed, plan, plan.name()).tag(true)));
   }
 
   private Future<Request> skippingUnaffected(Request request) {
@@ -157,16 +153,15 @@ public final class Forwarder {
             request.scope(),
             peers,
             false)
-        .map(
-            ticket ->
-                new Request(
-                    request.local(),
-                    request.query(),
-                    request.order(),
-                    request.scope(),
-                    ticket,
-                    request.timeout(),
-                    request.reach()));
+        .map(ticket ->
+            new Request(
+                request.local(),
+                request.query(),
+                request.order(),
+                request.scope(),
+                ticket,
+                request.timeout(),
+                request.reach()));
   }
 
   private List<PeerTracker> candidates(Request request) {

@@ -113,15 +113,13 @@ final class LatestSearch {
               return Set.copyOf(again.pending.keySet());
             },
             false)
-        .compose(
-            emptied ->
-                emptied.isEmpty()
-                    ? Future.succeededFuture()
-                    : again
-                        .searchBack(Long.MAX_VALUE)
-                        .compose(
-                            ended ->
-                                workers.executeBlocking(() -> replace(emptied, again), false)));
+        .compose(emptied ->
+            emptied.isEmpty()
+                ? Future.succeededFuture()
+                : again
+                    .searchBack(Long.MAX_VALUE)
+                    .compose(
+                        ended -> workers.executeBlocking(() -> replace(emptied, again), false)));
   }
 
   private @Nullable Void replace(Set<StationKey> emptied, LatestSearch again) {
@@ -160,15 +158,14 @@ final class LatestSearch {
             AnswerMerge.Order.STATIONS,
             failed())
         .compose(matches -> drain(matches, this::addPending))
-        .compose(
-            read ->
-                workers.executeBlocking(
-                    () -> {
-                      pending.keySet().retainAll(unresolved.keySet());
-                      unresolved.forEach((station, time) -> widen(station, time, merge));
-                      return null;
-                    },
-                    false));
+        .compose(read ->
+            workers.executeBlocking(
+                () -> {
+                  pending.keySet().retainAll(unresolved.keySet());
+                  unresolved.forEach((station, time) -> widen(station, time, merge));
+                  return null;
+                },
+                false));
   }
 
   private void addPending(AnswerBatch batch) {
@@ -203,11 +200,10 @@ final class LatestSearch {
   /** Reads a result to its end, on workers, and closes it. */
   private Future<Void> drain(AnswerStream result, Consumer<AnswerBatch> consumer) {
     return ResultDrain.into(result, consumer)
-        .map(
-            read -> {
-              read.peers().forEach(peer -> peers.merge(peer.cluster(), peer, PeerOutcome::merge));
-              return null;
-            });
+        .map(read -> {
+          read.peers().forEach(peer -> peers.merge(peer.cluster(), peer, PeerOutcome::merge));
+          return null;
+        });
   }
 
   /** Searches backwards from {@code beforeMicros}, exclusive, in windows that grow fourfold. */

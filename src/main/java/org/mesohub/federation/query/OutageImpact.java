@@ -90,11 +90,10 @@ record OutageImpact(
             .filter(Route::isSecond)
             .map(route -> route.known.cluster())
             .collect(Collectors.toSet());
-    peers.removeIf(
-        peer ->
-            routes.stream()
-                .filter(route -> route.known.peer().equals(peer))
-                .anyMatch(route -> !route.isDown || isConcerned(route)));
+    peers.removeIf(peer ->
+        routes.stream()
+            .filter(route -> route.known.peer().equals(peer))
+            .anyMatch(route -> !route.isDown || isConcerned(route)));
     return peers;
   }
 
@@ -117,11 +116,10 @@ record OutageImpact(
                 .filter(route.networks()::contains)
                 .allMatch(network -> route.isDown && route.known.stations().containsKey(network));
     return selection.stations().stream()
-        .anyMatch(
-            station ->
-                station.network().isEmpty()
-                    ? !isListed || mayHoldStation(route, station.station())
-                    : mayHold(route, station.network()));
+        .anyMatch(station ->
+            station.network().isEmpty()
+                ? !isListed || mayHoldStation(route, station.station())
+                : mayHold(route, station.network()));
   }
 
   private boolean isSelected(String network) {

@@ -25,12 +25,11 @@ final class PeekedResult extends ForwardingResult {
     return result
         .next(Function.identity())
         .onFailure(e -> result.close())
-        .map(
-            batch -> {
-              peeked.first = batch;
-              peeked.empty = batch == null;
-              return peeked;
-            });
+        .map(batch -> {
+          peeked.first = batch;
+          peeked.empty = batch == null;
+          return peeked;
+        });
   }
 
   boolean isEmpty() {
@@ -46,13 +45,10 @@ final class PeekedResult extends ForwardingResult {
     Future<@Nullable AnswerBatch> next =
         first != null || empty ? Future.succeededFuture(first) : delegate.next(Function.identity());
     first = null;
-    return next.compose(
-        batch ->
-            batch == null
-                ? Future.succeededFuture()
-                : workers
-                    .executeBlocking(() -> encode.apply(batch), false)
-                    .onFailure(e -> close()));
+    return next.compose(batch ->
+        batch == null
+            ? Future.succeededFuture()
+            : workers.executeBlocking(() -> encode.apply(batch), false).onFailure(e -> close()));
   }
 
   @Override

@@ -185,12 +185,11 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
     }
     return opened
         .ask(query.toByteArray(), budget.millisUntilDeadline(), this)
-        .map(
-            started -> {
-              begun = true;
-              requestMore();
-              return started;
-            });
+        .map(started -> {
+          begun = true;
+          requestMore();
+          return started;
+        });
   }
 
   @Override
@@ -302,10 +301,8 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
             .map(s -> new Source(qualify.apply(s.getCluster()), s.getSource(), s.getLicence()))
             .toList(),
         end.getLicencesList().stream()
-            .map(
-                l ->
-                    new Licensed(
-                        qualify.apply(l.getCluster()), l.getLicence(), l.getNetworksList()))
+            .map(l ->
+                new Licensed(qualify.apply(l.getCluster()), l.getLicence(), l.getNetworksList()))
             .toList(),
         end.getMoreSources());
   }

@@ -106,18 +106,16 @@ public final class PeerSubquery {
     peer.beginWait();
     return first(attempts)
         .recover(e -> mayRetry(attempts, e) ? retry(attempts) : Future.failedFuture(e))
-        .map(
-            header -> {
-              begun = true;
-              columns = rows == null ? List.of() : rows.columns();
-              peer.onResponse();
-              return header;
-            })
-        .recover(
-            e -> {
-              fail(e);
-              return Future.<Void>succeededFuture();
-            })
+        .map(header -> {
+          begun = true;
+          columns = rows == null ? List.of() : rows.columns();
+          peer.onResponse();
+          return header;
+        })
+        .recover(e -> {
+          fail(e);
+          return Future.<Void>succeededFuture();
+        })
         .andThen(begun -> peer.endWait());
   }
 
@@ -247,11 +245,10 @@ public final class PeerSubquery {
     }
     peer.beginWait();
     return pull(attempts)
-        .recover(
-            e ->
-                mayRetry(attempts, e)
-                    ? retry(attempts).compose(resumed -> pull(attempts))
-                    : Future.failedFuture(e))
+        .recover(e ->
+            mayRetry(attempts, e)
+                ? retry(attempts).compose(resumed -> pull(attempts))
+                : Future.failedFuture(e))
         .transform((batch, e) -> Future.succeededFuture(onBatch(batch, e)))
         .andThen(done -> peer.endWait());
   }
@@ -285,18 +282,14 @@ public final class PeerSubquery {
         ? source.next()
         : source
             .next()
-            .compose(
-                batch ->
-                    batch == null
-                        ? Future.succeededFuture(null)
-                        : attempts
-                            .workers()
-                            .executeBlocking(() -> remainder.of(batch), false)
-                            .compose(
-                                unseen ->
-                                    unseen == null
-                                        ? pull(attempts)
-                                        : Future.succeededFuture(unseen)));
+            .compose(batch ->
+                batch == null
+                    ? Future.succeededFuture(null)
+                    : attempts
+                        .workers()
+                        .executeBlocking(() -> remainder.of(batch), false)
+                        .compose(unseen ->
+                            unseen == null ? pull(attempts) : Future.succeededFuture(unseen)));
   }
 
   private void advance(ObservationBatch batch) {

@@ -163,12 +163,11 @@ final class PeerTags {
               message,
               timeout())
           .map(state -> state.getTag().length() > TAG_LENGTH_MAX ? "" : state.getTag())
-          .andThen(
-              tag -> {
-                if (tag.succeeded() && request.ticket().caller().equals(cluster)) {
-                  known.put(key(peer), new Known(heard, tag.result()));
-                }
-              });
+          .andThen(tag -> {
+            if (tag.succeeded() && request.ticket().caller().equals(cluster)) {
+              known.put(key(peer), new Known(heard, tag.result()));
+            }
+          });
     }
 
     /** Leaves three quarters of the time to the query. */

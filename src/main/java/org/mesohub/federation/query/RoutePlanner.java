@@ -84,10 +84,9 @@ public record RoutePlanner(
     if (wanted == null
         || scope == Scope.LOCAL
         || peers.stream()
-            .allMatch(
-                peer ->
-                    peer.peer().dial() == FederationSettings.Dial.CONTRACT
-                        || (!assumeDown && peer.view().isCurrent(now) && !peer.isDown()))) {
+            .allMatch(peer ->
+                peer.peer().dial() == FederationSettings.Dial.CONTRACT
+                    || (!assumeDown && peer.view().isCurrent(now) && !peer.isDown()))) {
       return Future.succeededFuture(PeerRoutes.choose(ticket, peers, settings.cluster()));
     }
     List<StationSelector> bare =
@@ -105,17 +104,16 @@ public record RoutePlanner(
     return Future.fromCompletionStage(CompletableFuture.allOf(connecting), context)
         .compose(connected -> local.version())
         .compose(current -> stations)
-        .compose(
-            own ->
-                workers.executeBlocking(
-                    () -> {
-                      Ticket routed = PeerRoutes.choose(ticket, peers, settings.cluster());
-                      return skipping(
-                          routed,
-                          impact(selection, wanted, peers, routed.routes(), own, assumeDown),
-                          peers);
-                    },
-                    false));
+        .compose(own ->
+            workers.executeBlocking(
+                () -> {
+                  Ticket routed = PeerRoutes.choose(ticket, peers, settings.cluster());
+                  return skipping(
+                      routed,
+                      impact(selection, wanted, peers, routed.routes(), own, assumeDown),
+                      peers);
+                },
+                false));
   }
 
   private static Ticket skipping(Ticket ticket, OutageImpact impact, List<PeerTracker> peers) {
@@ -141,11 +139,9 @@ public record RoutePlanner(
     var networks = new HashSet<>(selection.networks());
     selection.stations().forEach(station -> networks.add(station.network()));
     Set<String> owned = settings.claimed();
-    networks.removeIf(
-        network ->
-            !owned.contains(network)
-                && state.days().values().stream()
-                    .noneMatch(day -> day.networks().contains(network)));
+    networks.removeIf(network ->
+        !owned.contains(network)
+            && state.days().values().stream().noneMatch(day -> day.networks().contains(network)));
     List<StationKey> keys = stations.stream().flatMap(NodeApi.StationInfo::keys).toList();
     return new OutageImpact(
         selection,
@@ -160,17 +156,16 @@ public record RoutePlanner(
     var copies = new HashSet<String>();
     peer.remembered()
         .days()
-        .forEach(
-            (network, days) -> {
-              if (wanted.scope() == Scope.AUTO
-                  && settings.claimed().contains(network)
-                  && days.stream()
-                      .filter(day -> wanted.firstDay() <= day && day <= wanted.lastDay())
-                      .map(day -> state.days().get(new Day(day)))
-                      .allMatch(own -> own != null && own.present().contains(network))) {
-                copies.add(network);
-              }
-            });
+        .forEach((network, days) -> {
+          if (wanted.scope() == Scope.AUTO
+              && settings.claimed().contains(network)
+              && days.stream()
+                  .filter(day -> wanted.firstDay() <= day && day <= wanted.lastDay())
+                  .map(day -> state.days().get(new Day(day)))
+                  .allMatch(own -> own != null && own.present().contains(network))) {
+            copies.add(network);
+          }
+        });
     overflow
         .now()
         .getOrDefault(peer.cluster(), NotedDays.NONE)
@@ -182,15 +177,14 @@ public record RoutePlanner(
     LinkNames names = peer.names(chosen);
     long now = System.nanoTime();
     return peer.holdings(chosen).stream()
-        .map(
-            known ->
-                new OutageImpact.Route(
-                    known,
-                    names,
-                    view.of(known.cluster()).isCurrent(now),
-                    assumeDown || known.isDown(),
-                    known.hops() == 0 ? required : Set.of(),
-                    copies));
+        .map(known ->
+            new OutageImpact.Route(
+                known,
+                names,
+                view.of(known.cluster()).isCurrent(now),
+                assumeDown || known.isDown(),
+                known.hops() == 0 ? required : Set.of(),
+                copies));
   }
 
   /** Whether the digests alone rule out every peer. Fast enough for an event loop. */
@@ -215,12 +209,11 @@ public record RoutePlanner(
       Forwarder.OwnFilter filter) {
     return local
         .version()
-        .compose(
-            current ->
-                Work.run(
-                    workers,
-                    isQuick(wanted, views),
-                    () -> plan(wanted, peers, views, filter, current.commit())));
+        .compose(current ->
+            Work.run(
+                workers,
+                isQuick(wanted, views),
+                () -> plan(wanted, peers, views, filter, current.commit())));
   }
 
   private boolean isQuick(Wanted wanted, List<PeerView> views) {
@@ -270,11 +263,10 @@ public record RoutePlanner(
     }
     var replicated = new HashMap<String, Choice>();
     var gaps = new HashMap<String, List<DaysPart>>();
-    mirrors.forEach(
-        (peer, mirror) -> {
-          replicated.put(peer, mirror.choice());
-          gaps.put(peer, gaps(state, peer, mirror));
-        });
+    mirrors.forEach((peer, mirror) -> {
+      replicated.put(peer, mirror.choice());
+      gaps.put(peer, gaps(state, peer, mirror));
+    });
     var relation =
         new HeldInPart(overflow.now(), NotedDays.NONE, replicated, gaps, settings.claimed());
     NotedDays localDays = LocalDigest.stored(state, wanted);

@@ -62,26 +62,24 @@ final class RulingPeers {
       SortedMap<Integer, SortedSet<String>> planned = share.networksByDay();
       var added = new TreeMap<Integer, SortedSet<String>>();
       ruled(peer, wanted)
-          .forEach(
-              (network, times) -> {
-                List<Integer> ends =
-                    List.of(times.firstDay().epochDay(), times.lastDay().epochDay());
-                // A peer without others behind it sends the rules of the whole range with any rows.
-                boolean isAsked =
-                    planned == null
-                        || (peer.view().behind().isEmpty()
-                            && planned.values().stream().anyMatch(day -> day.contains(network)));
-                // Only an owner's rules count, and a copy has those of its source.
-                boolean isKnown =
-                    relation.ownNetworks().contains(network)
-                        || (wanted.scope() != Scope.ALL
-                            && ends.stream()
-                                .allMatch(day -> relation.mirrors(peer.cluster(), day, network)));
-                if (!isAsked && !isKnown) {
-                  ends.forEach(
-                      day -> added.computeIfAbsent(day, absent -> new TreeSet<>()).add(network));
-                }
-              });
+          .forEach((network, times) -> {
+            List<Integer> ends = List.of(times.firstDay().epochDay(), times.lastDay().epochDay());
+            // A peer without others behind it sends the rules of the whole range with any rows.
+            boolean isAsked =
+                planned == null
+                    || (peer.view().behind().isEmpty()
+                        && planned.values().stream().anyMatch(day -> day.contains(network)));
+            // Only an owner's rules count, and a copy has those of its source.
+            boolean isKnown =
+                relation.ownNetworks().contains(network)
+                    || (wanted.scope() != Scope.ALL
+                        && ends.stream()
+                            .allMatch(day -> relation.mirrors(peer.cluster(), day, network)));
+            if (!isAsked && !isKnown) {
+              ends.forEach(
+                  day -> added.computeIfAbsent(day, absent -> new TreeSet<>()).add(network));
+            }
+          });
       if (planned == null || added.isEmpty()) {
         forRows.ifPresent(all::add);
       } else {

@@ -63,15 +63,13 @@ record Holders(Map<String, List<KnownHoldings>> routes, Set<String> joint) {
   /** The networks that one cluster alone has, if a peer is the shortest route to it; a new set. */
   Set<String> onlyAt(PeerTracker peer) {
     var networks = new TreeSet<String>();
-    routes.forEach(
-        (network, all) -> {
-          KnownHoldings nearest =
-              Collections.min(all, Comparator.comparingInt(KnownHoldings::hops));
-          if (nearest.peer().equals(peer.cluster())
-              && all.stream().allMatch(held -> held.cluster().equals(nearest.cluster()))) {
-            networks.add(network);
-          }
-        });
+    routes.forEach((network, all) -> {
+      KnownHoldings nearest = Collections.min(all, Comparator.comparingInt(KnownHoldings::hops));
+      if (nearest.peer().equals(peer.cluster())
+          && all.stream().allMatch(held -> held.cluster().equals(nearest.cluster()))) {
+        networks.add(network);
+      }
+    });
     return networks;
   }
 }

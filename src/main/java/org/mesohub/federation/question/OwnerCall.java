@@ -72,9 +72,8 @@ record OwnerCall(
       Question question, UnaryOperator<String> shownAs, CompletableFuture<?> done) {
     RelayedQuestion.Builder request =
         QuestionCodec.relayed(question).setTicket(FederationCodec.write(ticket));
-    networks.forEach(
-        network ->
-            request.addReadableBuilder().setNetwork(network).setShownAs(shownAs.apply(network)));
+    networks.forEach(network ->
+        request.addReadableBuilder().setNetwork(network).setShownAs(shownAs.apply(network)));
     request.addAllRules(
         GuestRules.write(question instanceof Question.Overview ? List.of() : rules));
     LinkNames names = peer.names(ticket.routes());
@@ -94,15 +93,13 @@ record OwnerCall(
     return new WaitBudget(vertx, DURATION_MAX, deadlineNanos)
         .await(received.future(), "no result arrived")
         .andThen(ended -> stream.close())
-        .compose(
-            packed ->
-                workers.executeBlocking(
-                    () -> withReasons(check.read(unpack(packed.toByteArray(), heap))), false))
-        .andThen(
-            read -> {
-              heap.close();
-              count(read.result());
-            })
+        .compose(packed ->
+            workers.executeBlocking(
+                () -> withReasons(check.read(unpack(packed.toByteArray(), heap))), false))
+        .andThen(read -> {
+          heap.close();
+          count(read.result());
+        })
         .recover(e -> Future.failedFuture(failure(PeerClient.failure(e))));
   }
 

@@ -106,22 +106,20 @@ public record PeerOwners(
     return lister
         .queried(
             links.local(), rows, relayed == null ? reach.scope() : Scope.ALL, candidates, ticket)
-        .compose(
-            queried -> {
-              if (queried.isEmpty() && relayed == null) {
-                return Future.succeededFuture(Plan.ROWS);
-              }
-              queried.forEach(peer -> requireKnown(peer, ticket.routes(), commit));
-              var holders = Holders.of(candidates, ticket.routes(), reader.readable());
-              return localPart(links, rows, candidates, holders)
-                  .compose(
-                      here ->
-                          lister
-                              .workers()
-                              .executeBlocking(
-                                  () -> assign(links, rows, reader, ticket, queried, holders, here),
-                                  false));
-            });
+        .compose(queried -> {
+          if (queried.isEmpty() && relayed == null) {
+            return Future.succeededFuture(Plan.ROWS);
+          }
+          queried.forEach(peer -> requireKnown(peer, ticket.routes(), commit));
+          var holders = Holders.of(candidates, ticket.routes(), reader.readable());
+          return localPart(links, rows, candidates, holders)
+              .compose(here ->
+                  lister
+                      .workers()
+                      .executeBlocking(
+                          () -> assign(links, rows, reader, ticket, queried, holders, here),
+                          false));
+        });
   }
 
   private static Future<LocalPart> localPart(
@@ -134,18 +132,16 @@ public record PeerOwners(
             : Selection.ALL.withStations(rows.stations());
     Future<List<NodeApi.StationInfo>> listed =
         keys.equals(Selection.ALL) ? Future.succeededFuture(List.of()) : local.stations(keys);
-    return listed.compose(
-        stations ->
-            local
-                .networks()
-                .map(
-                    stored ->
-                        new LocalPart(
-                            stored,
-                            links.lister().planner().commits().now(),
-                            rows.stations(),
-                            stations,
-                            peers)));
+    return listed.compose(stations ->
+        local
+            .networks()
+            .map(stored ->
+                new LocalPart(
+                    stored,
+                    links.lister().planner().commits().now(),
+                    rows.stations(),
+                    stations,
+                    peers)));
   }
 
   /** Otherwise the read of rows has to report or to bypass the peer. */
@@ -208,10 +204,9 @@ public record PeerOwners(
     Set<String> fetched =
         holders.networks().stream()
             .filter(selected)
-            .filter(
-                network ->
-                    own.contains(network)
-                        || queried.stream().anyMatch(peer -> holders.has(peer, network)))
+            .filter(network ->
+                own.contains(network)
+                    || queried.stream().anyMatch(peer -> holders.has(peer, network)))
             .filter(network -> parts.values().stream().noneMatch(part -> part.contains(network)))
             .collect(Collectors.toCollection(TreeSet::new));
     Set<String> local =
@@ -252,18 +247,17 @@ public record PeerOwners(
             lister.settings().cluster(),
             parts.keySet().stream().map(PeerTracker::cluster).toList());
     var owners = new ArrayList<Owner>();
-    parts.forEach(
-        (peer, networks) ->
-            owners.add(
-                new OwnerCall(
-                    lister.vertx(),
-                    lister.workers(),
-                    peer,
-                    Objects.requireNonNull(links.clients().get(peer.cluster())),
-                    networks,
-                    rulesOf(networks, rules),
-                    passed,
-                    reach.deadlineNanos())));
+    parts.forEach((peer, networks) ->
+        owners.add(
+            new OwnerCall(
+                lister.vertx(),
+                lister.workers(),
+                peer,
+                Objects.requireNonNull(links.clients().get(peer.cluster())),
+                networks,
+                rulesOf(networks, rules),
+                passed,
+                reach.deadlineNanos())));
     return owners;
   }
 }

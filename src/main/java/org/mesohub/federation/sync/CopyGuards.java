@@ -97,16 +97,15 @@ public final class CopyGuards {
     Map<String, SortedSet<String>> names = attributes(copied);
     Map<String, CopyGuard> guards = guards();
     names.keySet().retainAll(guards.keySet());
-    names.forEach(
-        (network, ofOwner) ->
-            change(
-                guards,
-                network,
-                guard -> {
-                  var own = new TreeSet<>(guard.getOwnAttributesList());
-                  own.removeAll(ofOwner);
-                  guard.clearOwnAttributes().addAllOwnAttributes(own);
-                }));
+    names.forEach((network, ofOwner) ->
+        change(
+            guards,
+            network,
+            guard -> {
+              var own = new TreeSet<>(guard.getOwnAttributesList());
+              own.removeAll(ofOwner);
+              guard.clearOwnAttributes().addAllOwnAttributes(own);
+            }));
     return store.getAsBoolean();
   }
 

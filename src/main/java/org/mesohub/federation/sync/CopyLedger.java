@@ -84,10 +84,8 @@ public final class CopyLedger {
                 .filter(network -> asked.has(network) && QualifiedName.owner(network).equals(peer))
                 .allMatch(copy.getCopiedList()::contains)
             && copy.getGapsList().stream()
-                .noneMatch(
-                    gap ->
-                        gap.getFirstDay() <= wanted.lastDay()
-                            && wanted.firstDay() <= gap.getLastDay())
+                .noneMatch(gap ->
+                    gap.getFirstDay() <= wanted.lastDay() && wanted.firstDay() <= gap.getLastDay())
             && SharedRows.recordedExpiry(state) < Math.max(wanted.firstDay(), copy.getFirstDay())
             && DeletionExchange.outgoing(state.tombstones(), peer, needed)
                 .allMatch(deletion -> deletion.commit() <= copy.getBegunCommit());

@@ -87,9 +87,8 @@ public record PartnerCopies(FederationSettings settings, LocalCommits commits) {
     long begun = begunCommit(state, peer);
     if (DeletionExchange.outgoing(state.tombstones(), peer, choice)
         .filter(deletion -> deletion.commit() > begun && deletion.cluster().isEmpty())
-        .flatMap(
-            deletion ->
-                (deletion.networks().isEmpty() ? choice.networks() : deletion.networks()).stream())
+        .flatMap(deletion ->
+            (deletion.networks().isEmpty() ? choice.networks() : deletion.networks()).stream())
         .anyMatch(network -> QualifiedName.owner(network).equals(peer))) {
       restart.run();
       ByteString commit = ByteString.copyFromUtf8(Long.toString(state.commit()));

@@ -49,9 +49,8 @@ final class PrivateParts {
         copy.setTexts(true);
       }
     }
-    attributes.removeIf(
-        name ->
-            now.showsAttribute(name) || before.stream().noneMatch(one -> one.showsAttribute(name)));
+    attributes.removeIf(name ->
+        now.showsAttribute(name) || before.stream().noneMatch(one -> one.showsAttribute(name)));
     List<String> all = union(copy.getAttributesList(), attributes);
     copy.clearAttributes().addAllAttributes(all);
   }

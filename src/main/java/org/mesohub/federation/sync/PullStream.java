@@ -39,12 +39,11 @@ final class PullStream<Q, R> implements AutoCloseable {
     this.client = client;
     this.endpoint = client.endpoint();
     this.context = vertx.getOrCreateContext();
-    context.runOnContext(
-        v ->
-            client
-                .<Q, R>open(method)
-                .onSuccess(opened -> send(opened, pullRequest))
-                .onFailure(this::failed));
+    context.runOnContext(v ->
+        client
+            .<Q, R>open(method)
+            .onSuccess(opened -> send(opened, pullRequest))
+            .onFailure(this::failed));
   }
 
   private void send(GrpcClientRequest<Q, R> opened, Q pullRequest) {
@@ -80,24 +79,22 @@ final class PullStream<Q, R> implements AutoCloseable {
       throw event.failure;
     }
     if (event.message != null) {
-      context.runOnContext(
-          v -> {
-            if (response != null) {
-              response.fetch(1);
-            }
-          });
+      context.runOnContext(v -> {
+        if (response != null) {
+          response.fetch(1);
+        }
+      });
     }
     return event.message;
   }
 
   @Override
   public void close() {
-    context.runOnContext(
-        v -> {
-          closed = true;
-          if (request != null) {
-            request.cancel();
-          }
-        });
+    context.runOnContext(v -> {
+      closed = true;
+      if (request != null) {
+        request.cancel();
+      }
+    });
   }
 }

@@ -91,11 +91,9 @@ public final class Reclaim {
       first.getCopiesList().forEach(copy -> accept(copy, requested));
       first.getPartialList().stream()
           .filter(had -> networks.containsKey(had.getNetwork()))
-          .forEach(
-              had ->
-                  withhold(
-                      Objects.requireNonNull(networks.get(had.getNetwork())),
-                      had.getWithheldList()));
+          .forEach(had ->
+              withhold(
+                  Objects.requireNonNull(networks.get(had.getNetwork())), had.getWithheldList()));
       for (ReclaimPart part = stream.next(); part != null; part = stream.next()) {
         if (part.getRows().hasEdits()) {
           storeEdits(part.getRows());
@@ -126,16 +124,14 @@ public final class Reclaim {
 
   /** New files would store a private sensor as weather, until its mark is repeated. */
   private void withholdUnrecordedMarks() {
-    curated.forEach(
-        (station, fields) ->
-            withhold(
-                station.network(),
-                fields.stream()
-                    .filter(
-                        field -> Sensitivity.of(field.column().variable()) == Sensitivity.PRIVATE)
-                    .filter(field -> !commits.isRecorded(station, field))
-                    .map(field -> Sensitivity.unmarked(field.column().variable()))
-                    .toList()));
+    curated.forEach((station, fields) ->
+        withhold(
+            station.network(),
+            fields.stream()
+                .filter(field -> Sensitivity.of(field.column().variable()) == Sensitivity.PRIVATE)
+                .filter(field -> !commits.isRecorded(station, field))
+                .map(field -> Sensitivity.unmarked(field.column().variable()))
+                .toList()));
   }
 
   /** A partner may fill only own networks, and only those that were requested. */
@@ -165,11 +161,10 @@ public final class Reclaim {
     List<Edit> received =
         PeerEditCodec.read(message.getEdits().getEditsList(), partner).stream()
             .map(edit -> edit.of(local(edit.station())))
-            .map(
-                edit ->
-                    edit.stamp().cluster().equals(settings.cluster())
-                        ? edit.stamped(edit.stamp().inCluster(""), edit.index())
-                        : edit)
+            .map(edit ->
+                edit.stamp().cluster().equals(settings.cluster())
+                    ? edit.stamped(edit.stamp().inCluster(""), edit.index())
+                    : edit)
             .toList();
     if (!commits.takeEdits(received, partner)) {
       throw ApiException.unavailable(
@@ -211,13 +206,12 @@ public final class Reclaim {
   /** The stations and headings whose corrections the sensor records lack. */
   private List<String> unrecorded() {
     return curated.entrySet().stream()
-        .flatMap(
-            station ->
-                station.getValue().stream()
-                    .filter(field -> !commits.isRecorded(station.getKey(), field))
-                    .map(field -> "'%s' of %s".formatted(field.heading(), station.getKey()))
-                    .distinct()
-                    .sorted())
+        .flatMap(station ->
+            station.getValue().stream()
+                .filter(field -> !commits.isRecorded(station.getKey(), field))
+                .map(field -> "'%s' of %s".formatted(field.heading(), station.getKey()))
+                .distinct()
+                .sorted())
         .toList();
   }
 
@@ -257,20 +251,18 @@ public final class Reclaim {
           "to let %1$s keep a copy again: mesohub peer share %1$s %2$s --allow copy"
               .formatted(partner, names));
     }
-    withheld.forEach(
-        (network, variables) ->
-            lines.add(
-                "%1$s withholds %2$s, which it withheld before or had private sensors of: see mesohub access show %1$s"
-                    .formatted(network, String.join(", ", variables))));
+    withheld.forEach((network, variables) ->
+        lines.add(
+            "%1$s withholds %2$s, which it withheld before or had private sensors of: see mesohub access show %1$s"
+                .formatted(network, String.join(", ", variables))));
     var notices = new ArrayList<>(Notice.notes(String.join("\n", lines)));
     var partial = new HashMap<String, NetworkDisclosure>();
     first.getPartialList().forEach(had -> partial.put(had.getNetwork(), had));
-    networks.forEach(
-        (sent, network) -> {
-          if (!first.getWholeList().contains(sent)) {
-            notices.add(Notice.warning(PrivateParts.lacked(network, partial.get(sent))));
-          }
-        });
+    networks.forEach((sent, network) -> {
+      if (!first.getWholeList().contains(sent)) {
+        notices.add(Notice.warning(PrivateParts.lacked(network, partial.get(sent))));
+      }
+    });
     List<String> unrecorded = unrecorded();
     if (!unrecorded.isEmpty()) {
       notices.add(

@@ -143,18 +143,17 @@ final class ReplicationRoundReader implements AutoCloseable {
     damage = new Bypass(stuck, now.commit(), cause);
     days.clear();
     now.days()
-        .forEach(
-            (day, entry) -> {
-              long after =
-                  sent.orElse(day.compareTo(damaged) <= 0 ? position.round() : position.commit());
-              if (entry.version() > after && choice.has(day.epochDay(), entry.networks())) {
-                days.add(
-                    new Pending(
-                        day,
-                        new CommittedRows.Span(
-                            after, now.commit(), choice::has, span.from(), span.to())));
-              }
-            });
+        .forEach((day, entry) -> {
+          long after =
+              sent.orElse(day.compareTo(damaged) <= 0 ? position.round() : position.commit());
+          if (entry.version() > after && choice.has(day.epochDay(), entry.networks())) {
+            days.add(
+                new Pending(
+                    day,
+                    new CommittedRows.Span(
+                        after, now.commit(), choice::has, span.from(), span.to())));
+          }
+        });
   }
 
   /** Closes the reader of the current day, and unpins its snapshot. */

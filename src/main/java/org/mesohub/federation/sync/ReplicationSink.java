@@ -83,13 +83,12 @@ public record ReplicationSink(
             },
             false)
         .compose(recorded -> commits.take(recorded, from))
-        .map(
-            outcome ->
-                new Taken(
-                    outcome.stored(),
-                    outcome.unchanged() + localRows,
-                    outcome.corrected(),
-                    commits.now().commit()));
+        .map(outcome ->
+            new Taken(
+                outcome.stored(),
+                outcome.unchanged() + localRows,
+                outcome.corrected(),
+                commits.now().commit()));
   }
 
   /** Drops the rows that originated here: they are either still stored or were deleted. */

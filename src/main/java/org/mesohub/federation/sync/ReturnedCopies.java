@@ -66,10 +66,8 @@ public final class ReturnedCopies implements ReclaimParts {
     List<ArchivedCopy> all =
         ArchivedCopy.in(state.registers()).stream()
             .filter(copy -> copy.owner().equals(partner) && !copy.network().isEmpty())
-            .filter(
-                copy ->
-                    state.days().values().stream()
-                        .anyMatch(day -> day.present().contains(copy.name())))
+            .filter(copy ->
+                state.days().values().stream().anyMatch(day -> day.present().contains(copy.name())))
             .toList();
     Map<String, String> renamed = NameRegisters.former(state.registers());
     List<ArchivedCopy> outdated =
@@ -119,21 +117,19 @@ public final class ReturnedCopies implements ReclaimParts {
       ArchivedCopy copy, List<ArchivedCopy> all, Map<String, String> renamed) {
     String current = renamed.get(QualifiedName.of(copy.network(), copy.owner()));
     return all.stream()
-        .anyMatch(
-            other ->
-                other.commit() > copy.commit()
-                    && QualifiedName.of(other.network(), other.owner()).equals(current));
+        .anyMatch(other ->
+            other.commit() > copy.commit()
+                && QualifiedName.of(other.network(), other.owner()).equals(current));
   }
 
   /** One copy of each network, by network: the one that is named, or else the newest. */
   private Map<String, ArchivedCopy> choose(List<ArchivedCopy> all, List<String> requested) {
     var chosen = new HashMap<String, ArchivedCopy>();
     all.stream()
-        .filter(
-            copy ->
-                requested.isEmpty()
-                    || requested.contains(copy.network())
-                    || requested.contains(copy.bareName()))
+        .filter(copy ->
+            requested.isEmpty()
+                || requested.contains(copy.network())
+                || requested.contains(copy.bareName()))
         .forEach(copy -> chosen.put(copy.network(), copy));
     var unmet = new ArrayList<>(requested);
     chosen.values().forEach(copy -> unmet.removeAll(List.of(copy.network(), copy.bareName())));
@@ -169,13 +165,12 @@ public final class ReturnedCopies implements ReclaimParts {
     return !ready.isEmpty()
         ? Future.succeededFuture(ready.poll())
         : rows.next(part -> encode(part.rows()))
-            .map(
-                parts -> {
-                  if (parts != null) {
-                    ready.addAll(parts);
-                  }
-                  return ready.poll();
-                });
+            .map(parts -> {
+              if (parts != null) {
+                ready.addAll(parts);
+              }
+              return ready.poll();
+            });
   }
 
   private List<ReclaimPart> encode(@Nullable AnswerBatch batch) {

@@ -67,12 +67,11 @@ public final class SentCopies {
     recordEarlierCopies(peer);
     terms
         .byNetwork()
-        .forEach(
-            (network, disclosure) -> {
-              if (!network.equals(NetworkAccess.NO_NETWORK)) {
-                change(peer, network, copy -> add(begun(copy), disclosure));
-              }
-            });
+        .forEach((network, disclosure) -> {
+          if (!network.equals(NetworkAccess.NO_NETWORK)) {
+            change(peer, network, copy -> add(begun(copy), disclosure));
+          }
+        });
     var known = new HashSet<Move>();
     return new DisclosedVersions(
         terms,
@@ -98,12 +97,11 @@ public final class SentCopies {
   public Set<String> presentOnly(String partner) {
     var networks = new HashSet<String>();
     of(partner)
-        .forEach(
-            (name, copy) -> {
-              if (copy.getMoved()) {
-                networks.add(current(name));
-              }
-            });
+        .forEach((name, copy) -> {
+          if (copy.getMoved()) {
+            networks.add(current(name));
+          }
+        });
     return networks;
   }
 
@@ -166,12 +164,11 @@ public final class SentCopies {
       Disclosures now = shares.disclosedAlong(List.of(partner));
       Set<String> accepted = shares.granted(partner, Grant.PRIVATE);
       of(partner)
-          .forEach(
-              (name, copy) -> {
-                if (!(copy.getWhole() && accepted.contains(current(name)))) {
-                  compare(local, partner, name, copy, now.of(current(name)));
-                }
-              });
+          .forEach((name, copy) -> {
+            if (!(copy.getWhole() && accepted.contains(current(name)))) {
+              compare(local, partner, name, copy, now.of(current(name)));
+            }
+          });
     }
     compared = version;
     return null;
@@ -221,25 +218,22 @@ public final class SentCopies {
     AccessRules shares = policies.now();
     var lines = new ArrayList<String>();
     new TreeMap<>(shares.partners())
-        .forEach(
-            (partner, shared) -> {
-              Disclosures now = shares.disclosedAlong(List.of(partner));
-              var byNetwork = new TreeMap<String, SentCopy.Builder>();
-              of(partner)
-                  .forEach(
-                      (name, copy) ->
-                          byNetwork
-                              .computeIfAbsent(current(name), absent -> SentCopy.newBuilder())
-                              .mergeFrom(copy));
-              byNetwork.forEach(
-                  (network, copy) -> {
-                    Set<Grant> grants = shared.get(network);
-                    if (grants != null && !grants.contains(Grant.PRIVATE)) {
-                      PrivateParts.warning(copy.build(), now.of(network), partner, network, grants)
-                          .ifPresent(lines::add);
-                    }
-                  });
-            });
+        .forEach((partner, shared) -> {
+          Disclosures now = shares.disclosedAlong(List.of(partner));
+          var byNetwork = new TreeMap<String, SentCopy.Builder>();
+          of(partner)
+              .forEach((name, copy) ->
+                  byNetwork
+                      .computeIfAbsent(current(name), absent -> SentCopy.newBuilder())
+                      .mergeFrom(copy));
+          byNetwork.forEach((network, copy) -> {
+            Set<Grant> grants = shared.get(network);
+            if (grants != null && !grants.contains(Grant.PRIVATE)) {
+              PrivateParts.warning(copy.build(), now.of(network), partner, network, grants)
+                  .ifPresent(lines::add);
+            }
+          });
+        });
     return lines;
   }
 
@@ -260,12 +254,11 @@ public final class SentCopies {
         .now()
         .registers()
         .startingWith(prefix)
-        .forEach(
-            (register, value) -> {
-              if (!register.equals(prefix)) {
-                copies.put(register.substring(prefix.length()), parse(register, value));
-              }
-            });
+        .forEach((register, value) -> {
+          if (!register.equals(prefix)) {
+            copies.put(register.substring(prefix.length()), parse(register, value));
+          }
+        });
     return copies;
   }
 
@@ -281,15 +274,14 @@ public final class SentCopies {
     String register = prefix(partner) + network;
     boolean isRecorded =
         !commits.leads()
-            || Optimistic.retry(
-                () -> {
-                  Registers registers = commits.now().registers();
-                  SentCopy before = parse(register, registers.get(register));
-                  SentCopy.Builder next = before.toBuilder();
-                  change.accept(next);
-                  return next.build().equals(before)
-                      || commits.set(registers.change(register, next.build().toByteString()));
-                });
+            || Optimistic.retry(() -> {
+              Registers registers = commits.now().registers();
+              SentCopy before = parse(register, registers.get(register));
+              SentCopy.Builder next = before.toBuilder();
+              change.accept(next);
+              return next.build().equals(before)
+                  || commits.set(registers.change(register, next.build().toByteString()));
+            });
     if (!isRecorded) {
       throw ApiException.unavailable(
           "what %s gets of network %s could not be recorded; try again"

@@ -169,14 +169,13 @@ public final class TunnelClient {
       traffic.onMessage(System.nanoTime());
       response.pause();
       writeToSocket(message.getData())
-          .onComplete(
-              written -> {
-                if (written.succeeded()) {
-                  response.resume();
-                } else {
-                  ended(null);
-                }
-              });
+          .onComplete(written -> {
+            if (written.succeeded()) {
+              response.resume();
+            } else {
+              ended(null);
+            }
+          });
     }
 
     private void onHello(LinkHello hello) {
@@ -207,16 +206,15 @@ public final class TunnelClient {
       backoffMs.reset();
       ensureSpare();
       return connectLocally()
-          .compose(
-              connected -> {
-                if (ended) {
-                  connected.close();
-                  return Future.failedFuture("the tunnel is closed");
-                }
-                TunnelSocket joined = TunnelSocket.join(context, connected, this);
-                socket = joined;
-                return onContext(joined.write(bytes));
-              });
+          .compose(connected -> {
+            if (ended) {
+              connected.close();
+              return Future.failedFuture("the tunnel is closed");
+            }
+            TunnelSocket joined = TunnelSocket.join(context, connected, this);
+            socket = joined;
+            return onContext(joined.write(bytes));
+          });
     }
 
     private Future<NetSocket> connectLocally() {
@@ -235,16 +233,15 @@ public final class TunnelClient {
     @Override
     public Future<Void> write(Buffer bytes) {
       Promise<Void> writable = Promise.promise();
-      context.runOnContext(
-          v -> {
-            if (ended) {
-              writable.fail("the tunnel is closed");
-              return;
-            }
-            sentNanos = System.nanoTime();
-            traffic.onMessage(sentNanos);
-            TunnelSocket.send(request, bytes).onComplete(writable);
-          });
+      context.runOnContext(v -> {
+        if (ended) {
+          writable.fail("the tunnel is closed");
+          return;
+        }
+        sentNanos = System.nanoTime();
+        traffic.onMessage(sentNanos);
+        TunnelSocket.send(request, bytes).onComplete(writable);
+      });
       return writable.future();
     }
 
@@ -312,16 +309,15 @@ public final class TunnelClient {
     long timeoutId = vertx.setTimer(DIAL_MS, timer -> client.reconnect(0));
     client
         .<LinkMessage, LinkMessage>open(FederationServiceGrpcClient.Link)
-        .onComplete(
-            opened -> {
-              vertx.cancelTimer(timeoutId);
-              dialling = false;
-              if (opened.succeeded()) {
-                opened(opened.result());
-              } else {
-                scheduleRetry(opened.cause());
-              }
-            });
+        .onComplete(opened -> {
+          vertx.cancelTimer(timeoutId);
+          dialling = false;
+          if (opened.succeeded()) {
+            opened(opened.result());
+          } else {
+            scheduleRetry(opened.cause());
+          }
+        });
   }
 
   private void opened(GrpcClientRequest<LinkMessage, LinkMessage> request) {
@@ -367,13 +363,12 @@ public final class TunnelClient {
                   vertx.setTimer(busy ? PONG_BUSY_MS : PONG_MS, timer -> target.close());
               target
                   .ping(Buffer.buffer(new byte[PING_BYTES]))
-                  .onComplete(
-                      pong -> {
-                        vertx.cancelTimer(timeoutId);
-                        if (pong.succeeded()) {
-                          ping(target);
-                        }
-                      });
+                  .onComplete(pong -> {
+                    vertx.cancelTimer(timeoutId);
+                    if (pong.succeeded()) {
+                      ping(target);
+                    }
+                  });
             });
   }
 

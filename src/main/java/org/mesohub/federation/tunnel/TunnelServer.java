@@ -221,18 +221,16 @@ public final class TunnelServer {
     tunnel
         .remote
         .write(Buffer.buffer())
-        .onComplete(
-            sent ->
-                context.runOnContext(
-                    v -> {
-                      if (sent.failed()) {
-                        drop(tunnel);
-                      } else if (tunnels.contains(tunnel)) {
-                        tunnel.socket = TunnelSocket.join(context, socket, tunnel.remote);
-                        socket.endHandler(end -> drop(tunnel));
-                        socket.resume();
-                      }
-                    }));
+        .onComplete(sent ->
+            context.runOnContext(v -> {
+              if (sent.failed()) {
+                drop(tunnel);
+              } else if (tunnels.contains(tunnel)) {
+                tunnel.socket = TunnelSocket.join(context, socket, tunnel.remote);
+                socket.endHandler(end -> drop(tunnel));
+                socket.resume();
+              }
+            }));
   }
 
   public void closeIdle() {

@@ -54,10 +54,9 @@ public final class AdjustedCheck extends ForwardingSink {
     // An HTTP table appends the level, interval and sensor to a variable.
     if (batch.columns().stream()
         .map(cells -> cells.column().variable())
-        .anyMatch(
-            stored ->
-                !stored.equals(MARKS)
-                    && (stored.equals(variable) || variable.startsWith(stored + "_")))) {
+        .anyMatch(stored ->
+            !stored.equals(MARKS)
+                && (stored.equals(variable) || variable.startsWith(stored + "_")))) {
       throw AdjustedMark.refusal("the column 'adjusted'", name);
     }
   }

@@ -78,10 +78,9 @@ public final class OptionCheck implements FormatReader {
           unused.contains(ReadOption.NETWORK) ? ReadOption.NETWORK : unused.iterator().next();
       throw new FormatException(
           unused.stream()
-                  .map(
-                      option ->
-                          "%s does not apply to this %s input, because %s"
-                              .formatted(option.flag(), format(), option.whyUnused()))
+                  .map(option ->
+                      "%s does not apply to this %s input, because %s"
+                          .formatted(option.flag(), format(), option.whyUnused()))
                   .collect(Collectors.joining("; "))
               + "; nothing was stored: put it without "
               + unused.stream().map(ReadOption::flag).collect(Collectors.joining(" and ")),

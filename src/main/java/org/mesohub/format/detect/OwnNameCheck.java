@@ -35,11 +35,8 @@ public final class OwnNameCheck extends ForwardingSink {
           && own.intervalSeconds() <= 86_400
           && seen.add(own)) {
         HeadingVocabulary.column(Heading.of(own.variable(), own.unit()))
-            .filter(
-                known ->
-                    known
-                        .unit()
-                        .equals(UnitNames.code(own.unit(), known.unit()).orElse(own.unit())))
+            .filter(known ->
+                known.unit().equals(UnitNames.code(own.unit(), known.unit()).orElse(own.unit())))
             .filter(
                 known -> columns.stream().noneMatch(one -> one.variable().equals(known.variable())))
             .ifPresent(known -> warn(own, known));

@@ -177,11 +177,10 @@ public final class Profiles {
   public boolean skipsMember(String name) {
     return candidates().stream()
         .map(profile -> profile.mapping().source())
-        .anyMatch(
-            rules ->
-                selected.isEmpty()
-                    ? Glob.matchesAny(rules.skippedMembers(), name)
-                    : rules.skipsMember(name));
+        .anyMatch(rules ->
+            selected.isEmpty()
+                ? Glob.matchesAny(rules.skippedMembers(), name)
+                : rules.skipsMember(name));
   }
 
   /** The profile of a text that begins with these bytes; null for none. */

@@ -44,17 +44,16 @@ final class ArrayFields {
 
   static void expand(JsonRecord row, Predicate<String> isMapped, RowSink sink) {
     new LinkedHashMap<>(row.values)
-        .forEach(
-            (name, value) -> {
-              if (!value.isString() && value.text().startsWith("[") && !isMapped.test(name)) {
-                var leaves = new JsonRecord(row.line);
-                byte[] b = value.text().getBytes(StandardCharsets.UTF_8);
-                JsonParts.sequence(
-                        (any, json) -> leaves.addLeaves(name, 1, json, new LineDecoder(null)))
-                    .feed(b, 0, b.length);
-                expand(name, leaves, row, isMapped, sink);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!value.isString() && value.text().startsWith("[") && !isMapped.test(name)) {
+            var leaves = new JsonRecord(row.line);
+            byte[] b = value.text().getBytes(StandardCharsets.UTF_8);
+            JsonParts.sequence(
+                    (any, json) -> leaves.addLeaves(name, 1, json, new LineDecoder(null)))
+                .feed(b, 0, b.length);
+            expand(name, leaves, row, isMapped, sink);
+          }
+        });
   }
 
   private static void expand(
@@ -126,13 +125,12 @@ final class ArrayFields {
     return SenderNames.column(
             "sensecap", leaves.cell(object + "measurementId").replaceFirst("\\.0$", ""))
         .map(ColumnNames::describe)
-        .or(
-            () ->
-                NAMES.stream()
-                    .map(key -> leaves.cell(object + key).strip())
-                    .filter(name -> !name.isEmpty())
-                    .findFirst()
-                    .map(name -> unit.isEmpty() ? name : name + " (" + unit + ")"))
+        .or(() ->
+            NAMES.stream()
+                .map(key -> leaves.cell(object + key).strip())
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .map(name -> unit.isEmpty() ? name : name + " (" + unit + ")"))
         .orElse("");
   }
 }

@@ -75,9 +75,8 @@ final class ErddapJsonReader extends JsonPartsReader {
     List<String> types = described("columnTypes", names.size());
     List<TableFeed.Source> columns =
         IntStream.range(0, names.size())
-            .mapToObj(
-                i ->
-                    new TableFeed.Source(names.get(i), units.get(i), types.get(i).equals("String")))
+            .mapToObj(i ->
+                new TableFeed.Source(names.get(i), units.get(i), types.get(i).equals("String")))
             .toList();
     return new TableFeed("JSON", columns, parts.line(), options, sink);
   }

@@ -124,12 +124,11 @@ final class JsonRecord {
   /** The values whose names begin with a prefix, without it. */
   JsonRecord below(String prefix) {
     var inner = new JsonRecord(line);
-    values.forEach(
-        (name, value) -> {
-          if (name.startsWith(prefix)) {
-            inner.put(name.substring(prefix.length()), value);
-          }
-        });
+    values.forEach((name, value) -> {
+      if (name.startsWith(prefix)) {
+        inner.put(name.substring(prefix.length()), value);
+      }
+    });
     return inner;
   }
 

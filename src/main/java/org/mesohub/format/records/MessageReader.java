@@ -77,14 +77,13 @@ public final class MessageReader {
     }
     List<JsonRecord> rows = new ArrayList<>();
     JsonParts parts =
-        JsonParts.sequence(
-            (String name, JsonCursor json) -> {
-              if (rows.size() < 2) {
-                var row = new JsonRecord(1);
-                row.addMembers(json, new LineDecoder(null));
-                rows.add(row);
-              }
-            });
+        JsonParts.sequence((String name, JsonCursor json) -> {
+          if (rows.size() < 2) {
+            var row = new JsonRecord(1);
+            row.addMembers(json, new LineDecoder(null));
+            rows.add(row);
+          }
+        });
     parts.feed(payload, first, payload.length - first);
     if (!parts.ended()) {
       throw new FormatException("the JSON ends too early; check the sender's buffer size");
@@ -186,12 +185,10 @@ public final class MessageReader {
     Map<String, String> kept = new LinkedHashMap<>();
     ReaderOptions answered =
         options.withAnswers(
-            given.withLines(
-                (network, fields) ->
-                    fields.stream()
-                        .map(
-                            field -> kept.getOrDefault(field, given.lines(network, List.of(field))))
-                        .collect(Collectors.joining("\n"))));
+            given.withLines((network, fields) ->
+                fields.stream()
+                    .map(field -> kept.getOrDefault(field, given.lines(network, List.of(field))))
+                    .collect(Collectors.joining("\n"))));
     try {
       read.accept(answered);
     } catch (FormatException e) {

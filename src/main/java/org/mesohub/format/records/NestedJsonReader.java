@@ -74,11 +74,10 @@ final class NestedJsonReader extends JsonPartsReader {
   private boolean isRow(Set<String> numbers) {
     Set<String> mapped = ColumnMapping.parse(options.hints().mapping()).values().keySet();
     return numbers.stream()
-        .anyMatch(
-            path ->
-                mapped.contains(path)
-                    || (outline.hasTime()
-                        && KeyHeadings.describesValues(path.substring(path.lastIndexOf('.') + 1))));
+        .anyMatch(path ->
+            mapped.contains(path)
+                || (outline.hasTime()
+                    && KeyHeadings.describesValues(path.substring(path.lastIndexOf('.') + 1))));
   }
 
   private void read(List<Series> found) {
@@ -120,14 +119,12 @@ final class NestedJsonReader extends JsonPartsReader {
   private static JsonRecord withKeys(JsonRecord row, Series series) {
     series
         .keys()
-        .forEach(
-            (name, key) -> {
-              Value own = row.values.put(name, key);
-              if (own != null && !own.equals(key)) {
-                throw unread(
-                    "different values of one key in a record and around it", Stream.of(name));
-              }
-            });
+        .forEach((name, key) -> {
+          Value own = row.values.put(name, key);
+          if (own != null && !own.equals(key)) {
+            throw unread("different values of one key in a record and around it", Stream.of(name));
+          }
+        });
     return row;
   }
 
@@ -147,14 +144,13 @@ final class NestedJsonReader extends JsonPartsReader {
         Map<String, Value> keys = new LinkedHashMap<>();
         keys.put(NestedSeries.TIME, new Value(cell.cell(time), true));
         cell.values.keySet().removeAll(List.of(time, NestedSeries.VALUE, "unit", "units"));
-        cell.values.forEach(
-            (name, member) -> {
-              if (NestedSeries.isKey(name, one.keys().containsKey(name))) {
-                keys.put(name, member);
-              } else {
-                others.add(name);
-              }
-            });
+        cell.values.forEach((name, member) -> {
+          if (NestedSeries.isKey(name, one.keys().containsKey(name))) {
+            keys.put(name, member);
+          } else {
+            others.add(name);
+          }
+        });
         JsonRecord row = rows.computeIfAbsent(keys, any -> new JsonRecord(cell.line));
         keys.forEach(row::put);
         if (!row.values.getOrDefault(heading, value).equals(value)) {

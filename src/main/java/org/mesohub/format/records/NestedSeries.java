@@ -89,20 +89,19 @@ final class NestedSeries {
     }
     add(path, keys, rows);
     add(path, keys, takeParallel(members, units));
-    members.forEach(
-        (name, member) -> {
-          if (member.peek() == '[') {
-            array(prefix + name, copy(member), keys);
-            return;
-          }
-          var inner = new JsonRecord(0);
-          JsonCursor stated = members.getOrDefault(name + "_units", members.get("units"));
-          if (stated != null) {
-            inner.addMembers(copy(stated), decoder);
-            reserve(inner.weight);
-          }
-          object(prefix + name, copy(member), keys, inner);
-        });
+    members.forEach((name, member) -> {
+      if (member.peek() == '[') {
+        array(prefix + name, copy(member), keys);
+        return;
+      }
+      var inner = new JsonRecord(0);
+      JsonCursor stated = members.getOrDefault(name + "_units", members.get("units"));
+      if (stated != null) {
+        inner.addMembers(copy(stated), decoder);
+        reserve(inner.weight);
+      }
+      object(prefix + name, copy(member), keys, inner);
+    });
   }
 
   private void array(String path, JsonCursor json, Map<String, Value> keys) {
@@ -124,13 +123,12 @@ final class NestedSeries {
   /** If one array of scalars has times, removes all of them and returns their rows. */
   private List<JsonRecord> takeParallel(Map<String, JsonCursor> members, JsonRecord units) {
     Map<String, JsonCursor> columns = new LinkedHashMap<>();
-    members.forEach(
-        (name, member) -> {
-          JsonCursor cells = copy(member);
-          if (cells.enter('[') && cells.element() && cells.peek() != '{') {
-            columns.put(name, cells);
-          }
-        });
+    members.forEach((name, member) -> {
+      JsonCursor cells = copy(member);
+      if (cells.enter('[') && cells.element() && cells.peek() != '{') {
+        columns.put(name, cells);
+      }
+    });
     List<JsonRecord> rows = new ArrayList<>();
     if (columns.size() < 2
         || columns.entrySet().stream()
@@ -140,15 +138,12 @@ final class NestedSeries {
     members.keySet().removeAll(columns.keySet());
     while (columns.values().stream().anyMatch(cells -> cells.peek() != ']')) {
       var row = new JsonRecord(rows.size() + 1L);
-      columns.forEach(
-          (name, cells) -> {
-            if (!cells.element()) {
-              throw NestedJsonReader.unread(
-                  "parallel arrays of different lengths", Stream.of(name));
-            }
-            row.put(
-                heading(name, namesTime(name) ? "" : units.cell(name)), Value.of(cells, decoder));
-          });
+      columns.forEach((name, cells) -> {
+        if (!cells.element()) {
+          throw NestedJsonReader.unread("parallel arrays of different lengths", Stream.of(name));
+        }
+        row.put(heading(name, namesTime(name) ? "" : units.cell(name)), Value.of(cells, decoder));
+      });
       reserve(row.weight);
       rows.add(row);
     }

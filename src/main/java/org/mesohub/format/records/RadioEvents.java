@@ -49,14 +49,13 @@ final class RadioEvents {
     var reading = new Reading(station, time);
     boolean isPool = RadioDevices.isPool(model, event.cell("sensor_type"));
     String thermometer = (isPool ? "water" : RadioDevices.medium(model, names)) + "_temperature";
-    event.values.forEach(
-        (name, value) -> {
-          if (!IDENTITY.contains(name)
-              && !name.equals(Sender.TIME)
-              && !SenderNames.isIgnored(SenderNames.RTL_433, name)) {
-            reading.put(name, value, column(name, thermometer));
-          }
-        });
+    event.values.forEach((name, value) -> {
+      if (!IDENTITY.contains(name)
+          && !name.equals(Sender.TIME)
+          && !SenderNames.isIgnored(SenderNames.RTL_433, name)) {
+        reading.put(name, value, column(name, thermometer));
+      }
+    });
     boolean isWeather =
         names.stream().anyMatch(WEATHER_KEY.asMatchPredicate())
             || reading.cells().values().stream()
@@ -71,21 +70,19 @@ final class RadioEvents {
    */
   static JsonRecord withLabelledCounter(JsonRecord event, String mapping) {
     var row = new JsonRecord(event.line);
-    event.values.forEach(
-        (name, value) -> {
-          String label = mapping.contains(name) ? name : COUNTERS.getOrDefault(name, name);
-          row.put(label, value);
-        });
+    event.values.forEach((name, value) -> {
+      String label = mapping.contains(name) ? name : COUNTERS.getOrDefault(name, name);
+      row.put(label, value);
+    });
     return row;
   }
 
   private static @Nullable Column column(String name, String thermometer) {
     return SenderNames.column(SenderNames.RTL_433, name)
-        .map(
-            column ->
-                column.variable().equals("air_temperature") && column.sensor() == 0
-                    ? Column.decimal(thermometer, 0, column.unit())
-                    : column)
+        .map(column ->
+            column.variable().equals("air_temperature") && column.sensor() == 0
+                ? Column.decimal(thermometer, 0, column.unit())
+                : column)
         .orElse(null);
   }
 

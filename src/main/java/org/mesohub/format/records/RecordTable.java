@@ -80,13 +80,12 @@ final class RecordTable {
       write(feed, row);
       return;
     }
-    row.values.forEach(
-        (name, value) -> {
-          columns.merge(name, value.isString() || value.isNull(), Boolean::logicalAnd);
-          if (!value.isNull()) {
-            filled.add(name);
-          }
-        });
+    row.values.forEach((name, value) -> {
+      columns.merge(name, value.isString() || value.isNull(), Boolean::logicalAnd);
+      if (!value.isNull()) {
+        filled.add(name);
+      }
+    });
     BatchFiller.checkColumns(columns.size() - OwnNames.KEYS.size());
     sample.add(row);
     sampleWeight += row.weight;
@@ -122,10 +121,9 @@ final class RecordTable {
             && options.hints().mapping().isEmpty();
     List<TableFeed.Source> sources =
         names.stream()
-            .map(
-                name ->
-                    new TableFeed.Source(
-                        name, units.getOrDefault(name, ""), !units.isEmpty() && isText(name)))
+            .map(name ->
+                new TableFeed.Source(
+                    name, units.getOrDefault(name, ""), !units.isEmpty() && isText(name)))
             .toList();
     var opened =
         new TableFeed(

@@ -99,10 +99,9 @@ enum Sender {
   private static boolean namesStation(JsonRecord row) {
     return row.values.keySet().stream()
         .map(name -> Heading.of(name).key())
-        .anyMatch(
-            key ->
-                KeyHeadings.STATION.contains(key)
-                    || (KeyHeadings.STATION_FALLBACK.contains(key) && !key.equals("id")));
+        .anyMatch(key ->
+            KeyHeadings.STATION.contains(key)
+                || (KeyHeadings.STATION_FALLBACK.contains(key) && !key.equals("id")));
   }
 
   private static boolean isWeewx(JsonRecord row) {

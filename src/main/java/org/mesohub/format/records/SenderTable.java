@@ -214,22 +214,20 @@ final class SenderTable {
 
     reading
         .cells()
-        .forEach(
-            (name, cell) -> {
-              Column column = column(name, cell);
-              if (column != null) {
-                found.put(name, column);
-              }
-            });
+        .forEach((name, cell) -> {
+          Column column = column(name, cell);
+          if (column != null) {
+            found.put(name, column);
+          }
+        });
     if (found.values().stream().anyMatch(SenderTable::isOpen)) {
       // Other senders define their names, and a normalized payload prevails over the decoded one.
       found.putAll(weighed(reading, found, sender == Sender.TTS && isAlone));
     }
-    found.forEach(
-        (name, column) ->
-            row.put(
-                heading(new Source(name, FieldRules.distinct(name, column, sensors, sink))),
-                reading.value(name)));
+    found.forEach((name, column) ->
+        row.put(
+            heading(new Source(name, FieldRules.distinct(name, column, sensors, sink))),
+            reading.value(name)));
     if (row.values.size() > keys) {
       table.add(row);
     } else {
@@ -299,10 +297,9 @@ final class SenderTable {
     return !answer.scales().isEmpty()
         || (known.variable().contains("precipitation")
             && answer.values().values().stream()
-                .anyMatch(
-                    target ->
-                        target.variable().contains("precipitation")
-                            && !target.variable().equals(known.variable())));
+                .anyMatch(target ->
+                    target.variable().contains("precipitation")
+                        && !target.variable().equals(known.variable())));
   }
 
   private boolean isAnswered(String name) {
@@ -343,37 +340,34 @@ final class SenderTable {
   private Map<String, Column> weigh(
       Reading reading, Map<String, Column> found, boolean mayBeCertain) {
     List<ColumnMeanings.Field> fields = new ArrayList<>();
-    found.forEach(
-        (name, column) ->
-            fields.add(
-                new ColumnMeanings.Field(
-                    Heading.of(name),
-                    () -> List.of(reading.value(name).text()),
-                    column.equals(UNKNOWN)
-                        ? new ColumnGuess(LoneHeading.of(name).own(), Basis.NONE)
-                        : new ColumnGuess(column, isOpen(column) ? Basis.NAME : Basis.EXACT))));
+    found.forEach((name, column) ->
+        fields.add(
+            new ColumnMeanings.Field(
+                Heading.of(name),
+                () -> List.of(reading.value(name).text()),
+                column.equals(UNKNOWN)
+                    ? new ColumnGuess(LoneHeading.of(name).own(), Basis.NONE)
+                    : new ColumnGuess(column, isOpen(column) ? Basis.NAME : Basis.EXACT))));
     var meanings = ColumnMeanings.of(fields, RowPeriod.INSTANT).iterator();
     Map<String, Column> decided = new HashMap<>();
-    found.forEach(
-        (name, column) -> {
-          Meaning meaning = meanings.next().withFormer(LoneHeading.of(name).own());
-          if (isOpen(column)) {
-            // A column must depend neither on one message's values nor on its other fields.
-            boolean isStable =
-                mayBeCertain
-                    && meaning.reason().isEmpty()
-                    && meaning.column().sensor() == 0
-                    && meaning.factor().compareTo(BigDecimal.ONE) == 0;
-            Proposals proposals = rules.proposals(reading, name, sink);
-            boolean takes =
-                proposals.takes(
-                    name, isStable ? meaning : meaning.atMostLikely(), RowPeriod.INSTANT);
-            decided.put(name, takes ? meaning.column() : meaning.former());
-            if (!rules.changes().settles(name, meaning.former())) {
-              proposals.report();
-            }
-          }
-        });
+    found.forEach((name, column) -> {
+      Meaning meaning = meanings.next().withFormer(LoneHeading.of(name).own());
+      if (isOpen(column)) {
+        // A column must depend neither on one message's values nor on its other fields.
+        boolean isStable =
+            mayBeCertain
+                && meaning.reason().isEmpty()
+                && meaning.column().sensor() == 0
+                && meaning.factor().compareTo(BigDecimal.ONE) == 0;
+        Proposals proposals = rules.proposals(reading, name, sink);
+        boolean takes =
+            proposals.takes(name, isStable ? meaning : meaning.atMostLikely(), RowPeriod.INSTANT);
+        decided.put(name, takes ? meaning.column() : meaning.former());
+        if (!rules.changes().settles(name, meaning.former())) {
+          proposals.report();
+        }
+      }
+    });
     return decided;
   }
 
@@ -439,12 +433,11 @@ final class SenderTable {
 
   private static <T> void copySetting(
       Map<String, T> from, String name, String heading, Map<String, T> to) {
-    from.forEach(
-        (reference, setting) -> {
-          if (FieldRules.matches(reference, name) || FieldRules.matches(reference, heading)) {
-            to.put(heading, setting);
-          }
-        });
+    from.forEach((reference, setting) -> {
+      if (FieldRules.matches(reference, name) || FieldRules.matches(reference, heading)) {
+        to.put(heading, setting);
+      }
+    });
   }
 
   /** The settings of the columns that a table has. */

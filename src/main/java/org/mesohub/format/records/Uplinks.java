@@ -135,20 +135,19 @@ final class Uplinks {
   private static void addNormalized(JsonRecord measurement, Reading to, Set<String> variables) {
     boolean isIndoor = measurement.cell("air.location").equals("indoor");
     String depthCm = measurement.cell("soil.depth");
-    measurement.values.forEach(
-        (name, value) -> {
-          Column column = NORMALIZED.get(name);
-          if (column != null) {
-            variables.add(column.variable());
-            column = isIndoor ? INDOOR.getOrDefault(name, column) : column;
-            column = name.startsWith("soil.") ? atDepth(column, depthCm) : column;
-          } else if (name.startsWith("rain.")) {
-            variables.add(RAIN);
-          }
-          if (!Set.of(Sender.TIME, "air.location", "soil.depth").contains(name)) {
-            to.put(name, value, column);
-          }
-        });
+    measurement.values.forEach((name, value) -> {
+      Column column = NORMALIZED.get(name);
+      if (column != null) {
+        variables.add(column.variable());
+        column = isIndoor ? INDOOR.getOrDefault(name, column) : column;
+        column = name.startsWith("soil.") ? atDepth(column, depthCm) : column;
+      } else if (name.startsWith("rain.")) {
+        variables.add(RAIN);
+      }
+      if (!Set.of(Sender.TIME, "air.location", "soil.depth").contains(name)) {
+        to.put(name, value, column);
+      }
+    });
   }
 
   private static Column atDepth(Column column, String cm) {
@@ -162,23 +161,20 @@ final class Uplinks {
 
   private static void addDecoded(
       JsonRecord decoded, Reading to, Set<String> normalized, RowSink sink) {
-    decoded.values.forEach(
-        (name, value) -> {
-          Heading heading = Heading.of(name);
-          Column column =
-              ColumnNames.dictionary(heading)
-                  .or(() -> HeadingVocabulary.column(heading))
-                  .orElse(null);
-          if (KeyHeadings.isOnlyTime(heading) && !value.isBoolean()) {
-            if (normalized.isEmpty()) {
-              sink.warn(
-                  "rows have the time of reception, not the decoded payload's %s; to use that, normalize the payload"
-                      .formatted(FieldText.quote(name)));
-            }
-          } else if (column == null || !normalized.contains(column.variable())) {
-            to.put(name, value, column);
-          }
-        });
+    decoded.values.forEach((name, value) -> {
+      Heading heading = Heading.of(name);
+      Column column =
+          ColumnNames.dictionary(heading).or(() -> HeadingVocabulary.column(heading)).orElse(null);
+      if (KeyHeadings.isOnlyTime(heading) && !value.isBoolean()) {
+        if (normalized.isEmpty()) {
+          sink.warn(
+              "rows have the time of reception, not the decoded payload's %s; to use that, normalize the payload"
+                  .formatted(FieldText.quote(name)));
+        }
+      } else if (column == null || !normalized.contains(column.variable())) {
+        to.put(name, value, column);
+      }
+    });
   }
 
   private static boolean hasPosition(Reading reading) {

@@ -17,20 +17,19 @@ final class WeewxPackets {
     String minutes =
         packet.cell(packet.values.containsKey("interval") ? "interval" : "interval_minute");
     var reading = new Reading(packet.cell(Sender.STATION), packet.cell("dateTime"));
-    packet.values.forEach(
-        (name, value) -> {
-          if (!name.equals(Sender.STATION) && !SenderNames.isIgnored(SenderNames.WEEWX, name)) {
-            Column column = WeewxColumns.column(name, system);
-            // Release 0.3.0 stored weewx's own names without their units.
-            if (column != null
-                && SenderNames.column(SenderNames.WEEWX, name).isEmpty()
-                && !rules.names(name)) {
-              Proposals proposals = rules.proposals(reading, name, sink);
-              column = WeewxColumns.continued(name, column, LoneHeading.of(name).own(), proposals);
-            }
-            reading.put(name, value, column == null ? null : WeewxColumns.over(column, minutes));
-          }
-        });
+    packet.values.forEach((name, value) -> {
+      if (!name.equals(Sender.STATION) && !SenderNames.isIgnored(SenderNames.WEEWX, name)) {
+        Column column = WeewxColumns.column(name, system);
+        // Release 0.3.0 stored weewx's own names without their units.
+        if (column != null
+            && SenderNames.column(SenderNames.WEEWX, name).isEmpty()
+            && !rules.names(name)) {
+          Proposals proposals = rules.proposals(reading, name, sink);
+          column = WeewxColumns.continued(name, column, LoneHeading.of(name).own(), proposals);
+        }
+        reading.put(name, value, column == null ? null : WeewxColumns.over(column, minutes));
+      }
+    });
     return List.of(reading);
   }
 }

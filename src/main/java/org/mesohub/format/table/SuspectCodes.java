@@ -139,17 +139,16 @@ public final class SuspectCodes implements FieldReader {
   @Override
   public void finish() {
     numbers.finish();
-    counts.forEach(
-        (cell, count) ->
-            table.warn(
-                "column '%s': %s, in %d %s, %s"
-                    .formatted(
-                        table.name(index),
-                        cell,
-                        count,
-                        count == 1 ? "row" : "rows",
-                        isImplausible(number(cell))
-                            ? "was taken for a missing-value code"
-                            : "looks like a missing-value code, and was stored as a value: if it is one, declare it with 'missing COLUMN : CODE' in a mapping")));
+    counts.forEach((cell, count) ->
+        table.warn(
+            "column '%s': %s, in %d %s, %s"
+                .formatted(
+                    table.name(index),
+                    cell,
+                    count,
+                    count == 1 ? "row" : "rows",
+                    isImplausible(number(cell))
+                        ? "was taken for a missing-value code"
+                        : "looks like a missing-value code, and was stored as a value: if it is one, declare it with 'missing COLUMN : CODE' in a mapping")));
   }
 }

@@ -89,15 +89,14 @@ public final class Table {
     List<TableRow> first = rows.subList(headingRow + 1, Math.min(rows.size(), headingRow + 4));
     return first.size() > 1
         && IntStream.range(0, first.size())
-            .allMatch(
-                i -> {
-                  TableRow row = first.get(i);
-                  return row.count() == width
-                      && !row.isEmptyFrom(width - 1)
-                      && (ROW_NAME.matcher(row.text()).lookingAt()
-                          || (row.cell(0).equals(Integer.toString(i + 1))
-                              && KeyHeadings.isTime(Heading.of(rows.get(headingRow).cell(0)))));
-                })
+            .allMatch(i -> {
+              TableRow row = first.get(i);
+              return row.count() == width
+                  && !row.isEmptyFrom(width - 1)
+                  && (ROW_NAME.matcher(row.text()).lookingAt()
+                      || (row.cell(0).equals(Integer.toString(i + 1))
+                          && KeyHeadings.isTime(Heading.of(rows.get(headingRow).cell(0)))));
+            })
         && first.stream().map(row -> row.cell(0)).distinct().count() == first.size();
   }
 

@@ -210,14 +210,13 @@ public final class TableEvidence {
         .filter(key -> !key.getValue().isEmpty())
         .distinct()
         .limit(Steps.STATIONS_MAX)
-        .anyMatch(
-            key ->
-                options
-                    .answers()
-                    .isStored(
-                        key.getKey().isEmpty() ? options.defaultNetwork() : key.getKey(),
-                        key.getValue(),
-                        column));
+        .anyMatch(key ->
+            options
+                .answers()
+                .isStored(
+                    key.getKey().isEmpty() ? options.defaultNetwork() : key.getKey(),
+                    key.getValue(),
+                    column));
   }
 
   /**

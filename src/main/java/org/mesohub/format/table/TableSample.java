@@ -144,10 +144,9 @@ public final class TableSample {
   private boolean isBelowGroups(int index) {
     TableRow row = rows.get(index);
     return IntStream.range(1, row.count())
-        .anyMatch(
-            i ->
-                rows.get(index - 1).cell(i).isEmpty()
-                    && Synonyms.namesExtreme(Heading.of(row.cell(i))));
+        .anyMatch(i ->
+            rows.get(index - 1).cell(i).isEmpty()
+                && Synonyms.namesExtreme(Heading.of(row.cell(i))));
   }
 
   /** A line such as "Station, Lund", which may be followed by "Elevation, 40". */

@@ -332,12 +332,9 @@ public final class TimeField {
     return formatQuestion.reason()
         + (formatQuestion.choices().contains(EXCEL) ? "; if they are " + EXCEL.label() + "," : ":")
         + formatQuestion.choices().stream()
-            .map(
-                choice ->
-                    (choice.value().matches(".*[ '].*")
-                            ? "--time-format \"%s\""
-                            : "--time-format %s")
-                        .formatted(choice.value()))
+            .map(choice ->
+                (choice.value().matches(".*[ '].*") ? "--time-format \"%s\"" : "--time-format %s")
+                    .formatted(choice.value()))
             .collect(Collectors.joining(" or ", " pass ", " (timeFormat in a mapping)"));
   }
 

@@ -139,12 +139,11 @@ public final class Call {
     request.errorHandler(error -> onDisconnect());
     request.exceptionHandler(error -> onDisconnect());
     response.exceptionHandler(error -> onDisconnect());
-    request.invalidMessageHandler(
-        error ->
-            fail(
-                error instanceof MessageSizeOverflowException
-                    ? new StatusException(GrpcStatus.RESOURCE_EXHAUSTED, Messages.TOO_LARGE)
-                    : new StatusException(GrpcStatus.INVALID_ARGUMENT, Messages.UNREADABLE)));
+    request.invalidMessageHandler(error ->
+        fail(
+            error instanceof MessageSizeOverflowException
+                ? new StatusException(GrpcStatus.RESOURCE_EXHAUSTED, Messages.TOO_LARGE)
+                : new StatusException(GrpcStatus.INVALID_ARGUMENT, Messages.UNREADABLE)));
     transport.onFault(this::fail);
     Inbound.guarded(this, () -> transport.acquireSlot(caller.name()));
     long timeoutMs = request.timeout();
@@ -205,13 +204,12 @@ public final class Call {
     pauseRequested = false;
     vertx
         .getOrCreateContext()
-        .runOnContext(
-            ignored -> {
-              if (!pauseRequested && transportPaused && !transport.isEnded()) {
-                transportPaused = false;
-                transport.resume();
-              }
-            });
+        .runOnContext(ignored -> {
+          if (!pauseRequested && transportPaused && !transport.isEnded()) {
+            transportPaused = false;
+            transport.resume();
+          }
+        });
   }
 
   /**
@@ -294,11 +292,10 @@ public final class Call {
   }
 
   public void onDrain(Runnable action) {
-    outflow.onDrain(
-        () -> {
-          stalls.end();
-          action.run();
-        });
+    outflow.onDrain(() -> {
+      stalls.end();
+      action.run();
+    });
     stalls.begin();
   }
 

@@ -99,13 +99,12 @@ public final class ConnectionTracker {
     }
     var state = new ConnectionState(connection);
     open.put(connection, state);
-    connection.closeHandler(
-        closed -> {
-          if (open.remove(connection) != null) {
-            slots.give(host, 1);
-            state.responseEnded();
-          }
-        });
+    connection.closeHandler(closed -> {
+      if (open.remove(connection) != null) {
+        slots.give(host, 1);
+        state.responseEnded();
+      }
+    });
     if (state.context != null) {
       ChannelPipeline pipeline = state.context.pipeline();
       allowIdle(pipeline);
@@ -145,12 +144,11 @@ public final class ConnectionTracker {
     if (request.version() != HttpVersion.HTTP_2) {
       request
           .response()
-          .endHandler(
-              ended -> {
-                state.idleSinceNanos = System.nanoTime();
-                state.waiting = true;
-                state.responseEnded();
-              });
+          .endHandler(ended -> {
+            state.idleSinceNanos = System.nanoTime();
+            state.waiting = true;
+            state.responseEnded();
+          });
     }
   }
 

@@ -34,17 +34,16 @@ public final class Inbound {
    */
   public static void feed(Call call, Function<MessageBytes, Future<Void>> sink, Runnable finish) {
     call.request()
-        .messageHandler(
-            message -> {
-              try {
-                Future<Void> consumed = sink.apply(bytes(message));
-                if (!consumed.succeeded()) {
-                  await(call, consumed);
-                }
-              } catch (RuntimeException e) {
-                call.fail(e);
-              }
-            });
+        .messageHandler(message -> {
+          try {
+            Future<Void> consumed = sink.apply(bytes(message));
+            if (!consumed.succeeded()) {
+              await(call, consumed);
+            }
+          } catch (RuntimeException e) {
+            call.fail(e);
+          }
+        });
     call.request().endHandler(end -> guarded(call, finish));
   }
 
@@ -70,24 +69,22 @@ public final class Inbound {
   static void one(Call call, Consumer<MessageBytes> consumer) {
     var only = new AtomicReference<@Nullable MessageBytes>();
     call.request()
-        .messageHandler(
-            message -> {
-              if (only.get() != null) {
-                call.refuse("this method takes one message, but received a second");
-              } else {
-                guarded(call, () -> only.set(kept(call, message)));
-              }
-            });
+        .messageHandler(message -> {
+          if (only.get() != null) {
+            call.refuse("this method takes one message, but received a second");
+          } else {
+            guarded(call, () -> only.set(kept(call, message)));
+          }
+        });
     call.request()
-        .endHandler(
-            end -> {
-              MessageBytes message = only.getAndSet(null);
-              if (message == null) {
-                call.refuse("this method takes one message, but received none");
-              } else {
-                guarded(call, () -> consumer.accept(message));
-              }
-            });
+        .endHandler(end -> {
+          MessageBytes message = only.getAndSet(null);
+          if (message == null) {
+            call.refuse("this method takes one message, but received none");
+          } else {
+            guarded(call, () -> consumer.accept(message));
+          }
+        });
   }
 
   private static MessageBytes kept(Call call, GrpcMessage message) {

@@ -65,11 +65,10 @@ public final class KeepAlive {
             });
     connection.exceptionHandler(
         failure -> LOG.debug("connection to {} failed", connection.remoteAddress(), failure));
-    connection.closeHandler(
-        closed -> {
-          vertx.cancelTimer(timer);
-          watched.remove(connection);
-        });
+    connection.closeHandler(closed -> {
+      vertx.cancelTimer(timer);
+      watched.remove(connection);
+    });
   }
 
   /** Measures a connection's silence. Pauses of this process are not counted in full. */

@@ -35,21 +35,20 @@ public record ObjectReadLimiter(RelayTurns slots) {
     Caller caller = call.caller();
     queue
         .enter(caller, () -> !call.isDone())
-        .onSuccess(
-            entered -> {
-              call.cleanup(() -> queue.leave(caller));
-              if (!call.isDone()) {
-                Futures.attempt(open)
-                    .onComplete(
-                        found -> {
-                          call.cleanup(() -> close.accept(found));
-                          if (!call.isDone()) {
-                            opened.accept(found);
-                          }
-                        },
-                        failed::accept);
-              }
-            })
+        .onSuccess(entered -> {
+          call.cleanup(() -> queue.leave(caller));
+          if (!call.isDone()) {
+            Futures.attempt(open)
+                .onComplete(
+                    found -> {
+                      call.cleanup(() -> close.accept(found));
+                      if (!call.isDone()) {
+                        opened.accept(found);
+                      }
+                    },
+                    failed::accept);
+          }
+        })
         .onFailure(failed::accept);
   }
 }

@@ -97,14 +97,13 @@ final class OpenStreams extends Http2ConnectionAdapter {
     try {
       handler
           .connection()
-          .forEachActiveStream(
-              stream -> {
-                StreamState state = stream.getProperty(key);
-                if (state != null && state.isStalled(now, allowedMillis)) {
-                  stalled.add(stream);
-                }
-                return true;
-              });
+          .forEachActiveStream(stream -> {
+            StreamState state = stream.getProperty(key);
+            if (state != null && state.isStalled(now, allowedMillis)) {
+              stalled.add(stream);
+            }
+            return true;
+          });
     } catch (Http2Exception e) {
       throw new IllegalStateException("cannot iterate over the HTTP/2 streams", e);
     }

@@ -44,15 +44,14 @@ public final class PeekedRequest extends HttpServerRequestWrapper {
     timer = context().owner().setTimer(guard.limits().nextRequestMillis(), id -> resetOnTimeout());
     super.exceptionHandler(ignored -> endPeek());
     Buffer first = Buffer.buffer();
-    super.handler(
-        bytes -> {
-          buffered.add(bytes);
-          first.appendBuffer(bytes);
-          if (first.length() > BYTES_MAX) {
-            super.pause();
-            decide(decision, Buffer.buffer());
-          }
-        });
+    super.handler(bytes -> {
+      buffered.add(bytes);
+      first.appendBuffer(bytes);
+      if (first.length() > BYTES_MAX) {
+        super.pause();
+        decide(decision, Buffer.buffer());
+      }
+    });
     super.endHandler(end -> decide(decision, first));
   }
 

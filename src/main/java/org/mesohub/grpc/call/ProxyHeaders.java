@@ -84,12 +84,11 @@ public final class ProxyHeaders {
 
   /** Copies a request's headers, except pseudo-headers and those in {@link #NOT_FORWARDED}. */
   public static void copyForwardable(MultiMap from, MultiMap to) {
-    from.forEach(
-        (name, value) -> {
-          if (!NOT_FORWARDED.contains(name.toLowerCase(Locale.ROOT)) && !name.startsWith(":")) {
-            to.add(name, value);
-          }
-        });
+    from.forEach((name, value) -> {
+      if (!NOT_FORWARDED.contains(name.toLowerCase(Locale.ROOT)) && !name.startsWith(":")) {
+        to.add(name, value);
+      }
+    });
   }
 
   /** Returns the identity for fair queueing: the principal's name or, if anonymous, the host. */

@@ -42,11 +42,10 @@ final class TruncationGuard extends ChannelOutboundHandlerAdapter {
     }
     context
         .write(message, promise.unvoid())
-        .addListener(
-            written -> {
-              setUnfinished(context, !written.isSuccess());
-              context.channel().close();
-            });
+        .addListener(written -> {
+          setUnfinished(context, !written.isSuccess());
+          context.channel().close();
+        });
   }
 
   private void setUnfinished(ChannelHandlerContext context, boolean value) {

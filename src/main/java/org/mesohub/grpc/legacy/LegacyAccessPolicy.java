@@ -62,18 +62,17 @@ public final class LegacyAccessPolicy {
     }
     Selection canonical = node.relayed(1).canonical(selection);
     return node.days(canonical.range().intersect(TimeRange.ALL))
-        .map(
-            days -> {
-              Set<String> visible = new HashSet<>();
-              for (Map.Entry<Day, DayEntry> day : days) {
-                visible.addAll(day.getValue().networks());
-              }
-              visible.removeIf(network -> !access.allows(network));
-              if (!canonical.networks().isEmpty()) {
-                visible.retainAll(canonical.networks());
-              }
-              return visible.isEmpty() ? null : canonical.withNetworks(visible);
-            });
+        .map(days -> {
+          Set<String> visible = new HashSet<>();
+          for (Map.Entry<Day, DayEntry> day : days) {
+            visible.addAll(day.getValue().networks());
+          }
+          visible.removeIf(network -> !access.allows(network));
+          if (!canonical.networks().isEmpty()) {
+            visible.retainAll(canonical.networks());
+          }
+          return visible.isEmpty() ? null : canonical.withNetworks(visible);
+        });
   }
 
   /**
@@ -94,11 +93,10 @@ public final class LegacyAccessPolicy {
     return Future.fromCompletionStage(inFlight.toCompletionStage(), vertx.getOrCreateContext())
         .timeout(DUPLICATE_WAIT_MS, TimeUnit.MILLISECONDS)
         .map(ignored -> true)
-        .otherwise(
-            timeout -> {
-              lastTimeoutNanos = System.nanoTime();
-              return false;
-            });
+        .otherwise(timeout -> {
+          lastTimeoutNanos = System.nanoTime();
+          return false;
+        });
   }
 
   /** Whether the caller authenticated as a configured peer. */

@@ -221,11 +221,10 @@ record LegacyGet(
           result.peers().isEmpty()
               ? result.count()
               : Future.succeededFuture(0L); // unknown for a federated result
-      return counted.map(
-          rows -> {
-            total = (int) Math.min(Integer.MAX_VALUE, rows);
-            return List.of();
-          });
+      return counted.map(rows -> {
+        total = (int) Math.min(Integer.MAX_VALUE, rows);
+        return List.of();
+      });
     }
 
     /** Encodes the peers' outcomes, which {@link LegacyResponseStream} removes from the stream. */

@@ -117,11 +117,10 @@ final class LegacyPut {
     ObjectApi.Upload upload = object;
     if (!objectWritten.failed()) {
       objectWritten =
-          Futures.attempt(
-              () ->
-                  upload == null
-                      ? begin(put).compose(begun -> fragment(begun, put))
-                      : fragment(upload, put));
+          Futures.attempt(() ->
+              upload == null
+                  ? begin(put).compose(begun -> fragment(begun, put))
+                  : fragment(upload, put));
     }
     return objectWritten;
   }
@@ -149,12 +148,11 @@ final class LegacyPut {
     uuid = first.getMetaData().getUuid();
     return node.objects()
         .put(LegacyObject.uploadRequest(first, call.caller()))
-        .map(
-            begun -> {
-              object = begun;
-              call.cleanup(this::closeObject);
-              return begun;
-            });
+        .map(begun -> {
+          object = begun;
+          call.cleanup(this::closeObject);
+          return begun;
+        });
   }
 
   private Future<Void> fragment(ObjectApi.Upload to, PutRequest put) {

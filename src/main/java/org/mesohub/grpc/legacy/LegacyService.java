@@ -84,12 +84,11 @@ public record LegacyService(NodeApi node) {
   private Future<ClientResponse> self(Principal principal) {
     return node.calledBy(principal.caller())
         .status()
-        .map(
-            status ->
-                ClientResponse.newBuilder()
-                    .setId(status.nodeNumber())
-                    .setIsLeader(status.nodeId().equals(status.leaderId()))
-                    .setLeaderId(status.leaderNumber())
-                    .build());
+        .map(status ->
+            ClientResponse.newBuilder()
+                .setId(status.nodeNumber())
+                .setIsLeader(status.nodeId().equals(status.leaderId()))
+                .setLeaderId(status.leaderNumber())
+                .build());
   }
 }

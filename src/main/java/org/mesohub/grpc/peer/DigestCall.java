@@ -122,11 +122,10 @@ final class DigestCall {
     while (!full && !call.isDone()) {
       if (call.isFull()) {
         full = true;
-        call.onDrain(
-            () -> {
-              full = false;
-              write();
-            });
+        call.onDrain(() -> {
+          full = false;
+          write();
+        });
         return;
       }
       boolean heartbeatFirst = heartbeatDue && pieces >= PIECES_MAX;

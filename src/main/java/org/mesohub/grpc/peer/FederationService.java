@@ -278,10 +278,9 @@ public final class FederationService {
     var relayed = FederationCodec.read(request);
     federation
         .stations(relayed, call.principal().authenticatedName(), reach(call))
-        .map(
-            all ->
-                new PeerScope(call)
-                    .stations(all, federation.shares().disclosedAlong(relayed.ticket().path())))
+        .map(all ->
+            new PeerScope(call)
+                .stations(all, federation.shares().disclosedAlong(relayed.ticket().path())))
         .onComplete(list -> ObservationReads.writeStations(call, list), call::fail);
   }
 
@@ -297,19 +296,18 @@ public final class FederationService {
     NetworkScope scope = call.principal().scope();
     federation
         .editsOf(request.getCluster(), request.getSinceUs())
-        .compose(
-            edits ->
-                call.vertx()
-                    .executeBlocking(
-                        () ->
-                            PeerEditCodec.messages(
-                                    federation.cluster(),
-                                    edits.stream()
-                                        .filter(edit -> scope.permits(edit.station().network()))
-                                        .toList(),
-                                    Sharing.OPEN)
-                                .iterator(),
-                        false))
+        .compose(edits ->
+            call.vertx()
+                .executeBlocking(
+                    () ->
+                        PeerEditCodec.messages(
+                                federation.cluster(),
+                                edits.stream()
+                                    .filter(edit -> scope.permits(edit.station().network()))
+                                    .toList(),
+                                Sharing.OPEN)
+                            .iterator(),
+                    false))
         .onComplete(
             messages ->
                 Outbound.pumpLater(
@@ -346,21 +344,19 @@ public final class FederationService {
     }
     call.vertx()
         .executeBlocking(() -> new PeerScope(call).require(PassedCodec.read(message)), false)
-        .compose(
-            rows ->
-                federation.take(
-                    message.getCluster(),
-                    rows,
-                    PassedCodec.sharing(message),
-                    call.principal().authenticatedName()))
-        .map(
-            outcome ->
-                TakenRows.newBuilder()
-                    .setStored(outcome.stored())
-                    .setUnchanged(outcome.unchanged())
-                    .setCorrected(outcome.corrected())
-                    .setCommit(outcome.commit())
-                    .build())
+        .compose(rows ->
+            federation.take(
+                message.getCluster(),
+                rows,
+                PassedCodec.sharing(message),
+                call.principal().authenticatedName()))
+        .map(outcome ->
+            TakenRows.newBuilder()
+                .setStored(outcome.stored())
+                .setUnchanged(outcome.unchanged())
+                .setCorrected(outcome.corrected())
+                .setCommit(outcome.commit())
+                .build())
         .onComplete(call::end, call::fail);
   }
 

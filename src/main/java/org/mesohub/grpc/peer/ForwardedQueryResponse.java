@@ -63,18 +63,17 @@ final class ForwardedQueryResponse {
   private Future<@Nullable Page> next() {
     return result
         .next(encode)
-        .map(
-            page -> {
-              if (page == null || failures() == failuresSent) {
-                return page;
-              }
-              var messages = new ArrayList<>(page.messages());
-              messages.add(
-                  0,
-                  Buffer.buffer(
-                      QueryResponse.newBuilder().setProgress(outcomes()).build().toByteArray()));
-              return new Page(messages, page.rows());
-            });
+        .map(page -> {
+          if (page == null || failures() == failuresSent) {
+            return page;
+          }
+          var messages = new ArrayList<>(page.messages());
+          messages.add(
+              0,
+              Buffer.buffer(
+                  QueryResponse.newBuilder().setProgress(outcomes()).build().toByteArray()));
+          return new Page(messages, page.rows());
+        });
   }
 
   private long failures() {

@@ -106,15 +106,14 @@ final class PeerScope {
   static void endOnRevocation(
       Call call, FederationApi federation, List<String> path, Collection<String> networks) {
     NetworkAccess before = federation.shares().along(path);
-    call.recheck(
-        () -> {
-          if (before.isRevokedBy(federation.shares().along(path), networks)) {
-            throw new ApiException(
-                ApiException.Reason.FORBIDDEN,
-                federation.cluster()
-                    + " has stopped sharing a network of this request: see mesohub peer status");
-          }
-        });
+    call.recheck(() -> {
+      if (before.isRevokedBy(federation.shares().along(path), networks)) {
+        throw new ApiException(
+            ApiException.Reason.FORBIDDEN,
+            federation.cluster()
+                + " has stopped sharing a network of this request: see mesohub peer status");
+      }
+    });
   }
 
   /**
@@ -217,9 +216,8 @@ final class PeerScope {
    */
   List<Edit> edits(List<Edit> all) {
     all.stream()
-        .filter(
-            edit ->
-                edit.change() instanceof Change.Rule || edit.change() instanceof Change.Identity)
+        .filter(edit ->
+            edit.change() instanceof Change.Rule || edit.change() instanceof Change.Identity)
         .forEach(edit -> scope.require(edit.station().network()));
     return all.stream().filter(edit -> scope.permits(edit.station().network())).toList();
   }

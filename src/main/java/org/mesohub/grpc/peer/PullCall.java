@@ -91,13 +91,12 @@ final class PullCall {
     AccessRules shares = federation.shares();
     Set<String> networks = shares.granted(puller, Grant.COPY);
     Disclosures before = shares.copiedTo(puller, networks, keptUnread);
-    call.recheck(
-        () -> {
-          if (!before.equals(federation.shares().copiedTo(puller, networks, keptUnread))) {
-            throw ApiException.unavailable(
-                federation.cluster() + " has changed what it shows of a network: pull again");
-          }
-        });
+    call.recheck(() -> {
+      if (!before.equals(federation.shares().copiedTo(puller, networks, keptUnread))) {
+        throw ApiException.unavailable(
+            federation.cluster() + " has changed what it shows of a network: pull again");
+      }
+    });
   }
 
   private static List<Buffer> beforeRows(
@@ -151,13 +150,12 @@ final class PullCall {
             ready.isEmpty()
                 ? changes
                     .next(part -> messages(federation.cluster(), sharing, changes, part))
-                    .map(
-                        messages -> {
-                          if (messages != null) {
-                            ready.addAll(messages);
-                          }
-                          return ready.poll();
-                        })
+                    .map(messages -> {
+                      if (messages != null) {
+                        ready.addAll(messages);
+                      }
+                      return ready.poll();
+                    })
                 : Future.succeededFuture(ready.poll()));
   }
 

@@ -78,13 +78,12 @@ public final class TunnelCall implements LinkEnd {
     var other = new AtomicReference<@Nullable LinkEnd>();
     var own = new TunnelCall(call, context);
     own.schedulePing(vertx, System.nanoTime());
-    call.cleanup(
-        () -> {
-          LinkEnd open = other.get();
-          if (open != null) {
-            open.end();
-          }
-        });
+    call.cleanup(() -> {
+      LinkEnd open = other.get();
+      if (open != null) {
+        open.end();
+      }
+    });
     Inbound.feed(
         call,
         bytes -> {
@@ -134,24 +133,23 @@ public final class TunnelCall implements LinkEnd {
   @Override
   public Future<Void> write(Buffer bytes) {
     Promise<Void> writable = Promise.promise();
-    context.runOnContext(
-        ignored -> {
-          if (call.isDone()) {
-            writable.fail(ApiException.unavailable("the tunnel is closed"));
-            return;
-          }
-          traffic.onMessage(System.nanoTime());
-          keepalive.onSent();
-          call.write(
-              LinkMessage.newBuilder()
-                  .setData(UnsafeByteOperations.unsafeWrap(bytes.getBytes()))
-                  .build());
-          if (call.isFull()) {
-            call.onDrain(writable::tryComplete);
-          } else {
-            writable.complete();
-          }
-        });
+    context.runOnContext(ignored -> {
+      if (call.isDone()) {
+        writable.fail(ApiException.unavailable("the tunnel is closed"));
+        return;
+      }
+      traffic.onMessage(System.nanoTime());
+      keepalive.onSent();
+      call.write(
+          LinkMessage.newBuilder()
+              .setData(UnsafeByteOperations.unsafeWrap(bytes.getBytes()))
+              .build());
+      if (call.isFull()) {
+        call.onDrain(writable::tryComplete);
+      } else {
+        writable.complete();
+      }
+    });
     return writable.future();
   }
 
@@ -197,13 +195,12 @@ public final class TunnelCall implements LinkEnd {
                   });
           connection
               .ping(Buffer.buffer(new byte[PING_BYTES]))
-              .onSuccess(
-                  pong -> {
-                    lastPongNanos = System.nanoTime();
-                    if (vertx.cancelTimer(timeout)) {
-                      schedulePing(vertx, System.nanoTime());
-                    }
-                  });
+              .onSuccess(pong -> {
+                lastPongNanos = System.nanoTime();
+                if (vertx.cancelTimer(timeout)) {
+                  schedulePing(vertx, System.nanoTime());
+                }
+              });
         });
   }
 }

@@ -74,16 +74,15 @@ public record HttpLeaderProxy(
     client
         .open(follower, window, request.method(), WebAddress.escapeBytes(request.uri()))
         .compose(out -> send(request, out.putHeader(ProxyHeaders.CREDENTIAL, reader.credential())))
-        .onComplete(
-            reply -> {
-              int status = reply.succeeded() ? reply.result().statusCode() : 503;
-              if (status < 500 && status != 401 && status != 403) {
-                respond(request, window, reply.result());
-              } else if (!request.response().closed()) {
-                serve.run();
-                new PauseSafeRequest(request).resume();
-              }
-            });
+        .onComplete(reply -> {
+          int status = reply.succeeded() ? reply.result().statusCode() : 503;
+          if (status < 500 && status != 401 && status != 403) {
+            respond(request, window, reply.result());
+          } else if (!request.response().closed()) {
+            serve.run();
+            new PauseSafeRequest(request).resume();
+          }
+        });
   }
 
   private void toLeader(HttpServerRequest request) {
@@ -110,27 +109,25 @@ public record HttpLeaderProxy(
     client
         .open(leader, window, request.method(), WebAddress.escapeBytes(request.uri()))
         .onFailure(e -> refuse(request, "the leader cannot be reached; try again in a second"))
-        .onSuccess(
-            out ->
-                send(request, out)
-                    .onFailure(
-                        e -> refuse(request, "the leader did not respond; try again in a second"))
-                    .onSuccess(upstream -> respond(request, window, upstream)));
+        .onSuccess(out ->
+            send(request, out)
+                .onFailure(
+                    e -> refuse(request, "the leader did not respond; try again in a second"))
+                .onSuccess(upstream -> respond(request, window, upstream)));
   }
 
   private Future<HttpClientResponse> send(HttpServerRequest request, HttpClientRequest out) {
     request
         .headers()
-        .forEach(
-            (name, value) -> {
-              String lower = name.toLowerCase(java.util.Locale.ROOT);
-              if (!HOP_BY_HOP.contains(lower)
-                  && !DROPPED_HEADERS.contains(lower)
-                  && (!lower.startsWith("mesohub-") || lower.equals(PartialPolicy.MAX_COPY_AGE))
-                  && !name.startsWith(":")) {
-                out.putHeader(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          String lower = name.toLowerCase(java.util.Locale.ROOT);
+          if (!HOP_BY_HOP.contains(lower)
+              && !DROPPED_HEADERS.contains(lower)
+              && (!lower.startsWith("mesohub-") || lower.equals(PartialPolicy.MAX_COPY_AGE))
+              && !name.startsWith(":")) {
+            out.putHeader(name, value);
+          }
+        });
     out.putHeader(ProxyHeaders.PROXIED_BY, options.nodeId());
     out.putHeader(ProxyHeaders.HOST, ProxyHeaders.host(request));
     if (principals.requiresTokens()) {
@@ -157,12 +154,11 @@ public record HttpLeaderProxy(
     HttpServerResponse response = request.response().setStatusCode(upstream.statusCode());
     upstream
         .headers()
-        .forEach(
-            (name, value) -> {
-              if (!HOP_BY_HOP.contains(name) && !name.startsWith(":")) {
-                response.putHeader(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!HOP_BY_HOP.contains(name) && !name.startsWith(":")) {
+            response.putHeader(name, value);
+          }
+        });
     if (request.version() != HttpVersion.HTTP_2 && !upstream.headers().contains("content-length")) {
       response.setChunked(true);
     }

@@ -225,10 +225,9 @@ final class LeaderProxyClient {
   private boolean isToLeader(HttpConnection connection) {
     return leadership
         .leader()
-        .map(
-            leader ->
-                clients.keySet().stream()
-                    .anyMatch(window -> latest.get(new Link(leader.id(), window)) == connection))
+        .map(leader ->
+            clients.keySet().stream()
+                .anyMatch(window -> latest.get(new Link(leader.id(), window)) == connection))
         .orElse(true);
   }
 

@@ -274,18 +274,17 @@ final class ProxiedCall {
       return;
     }
     opened.drainHandler(drained -> request.resume());
-    request.handler(
-        bytes -> {
-          sent = true;
-          bufferForReplay(bytes);
-          if (retrying) {
-            return;
-          }
-          opened.write(bytes);
-          if (opened.writeQueueFull()) {
-            request.pause();
-          }
-        });
+    request.handler(bytes -> {
+      sent = true;
+      bufferForReplay(bytes);
+      if (retrying) {
+        return;
+      }
+      opened.write(bytes);
+      if (opened.writeQueueFull()) {
+        request.pause();
+      }
+    });
     request.endHandler(end -> onRequestEnd(opened));
     request.resume();
     if (!sent) {
@@ -352,21 +351,19 @@ final class ProxiedCall {
     }
     copy(reply.headers(), response.headers());
 
-    reply.handler(
-        bytes -> {
-          if (!done) {
-            outflow.write(bytes);
-            if (!done && outflow.isFull()) {
-              reply.pause();
-              stalls.begin();
-              outflow.onDrain(
-                  () -> {
-                    stalls.end();
-                    reply.resume();
-                  });
-            }
-          }
-        });
+    reply.handler(bytes -> {
+      if (!done) {
+        outflow.write(bytes);
+        if (!done && outflow.isFull()) {
+          reply.pause();
+          stalls.begin();
+          outflow.onDrain(() -> {
+            stalls.end();
+            reply.resume();
+          });
+        }
+      }
+    });
     reply.endHandler(end -> onResponseEnd(reply, trailersOnly));
     if (!trailersOnly) {
       response.writeHead();
@@ -406,11 +403,8 @@ final class ProxiedCall {
    * this node's.
    */
   private void copy(MultiMap from, MultiMap to) {
-    from.forEach(
-        (name, value) ->
-            to.add(
-                name,
-                name.equals(RawStatus.MESSAGE) ? StatusMessage.refit(value, request) : value));
+    from.forEach((name, value) ->
+        to.add(name, name.equals(RawStatus.MESSAGE) ? StatusMessage.refit(value, request) : value));
   }
 
   /** Handles a failure of the stream to the leader, with a retry if that is safe. */

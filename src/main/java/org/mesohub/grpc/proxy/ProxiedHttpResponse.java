@@ -50,16 +50,14 @@ final class ProxiedHttpResponse {
   void start() {
     response.closeHandler(ignored -> stop());
 
-    upstream.exceptionHandler(
-        failure -> {
-          LOG.debug("a proxied response was interrupted", failure);
-          abort();
-        });
-    upstream.endHandler(
-        end -> {
-          upstream.trailers().forEach((name, value) -> response.putTrailer(name, value));
-          response.end();
-        });
+    upstream.exceptionHandler(failure -> {
+      LOG.debug("a proxied response was interrupted", failure);
+      abort();
+    });
+    upstream.endHandler(end -> {
+      upstream.trailers().forEach((name, value) -> response.putTrailer(name, value));
+      response.end();
+    });
     upstream.handler(this::write);
   }
 
@@ -68,11 +66,10 @@ final class ProxiedHttpResponse {
     if (outflow.isFull()) {
       upstream.pause();
       stalls.begin();
-      outflow.onDrain(
-          () -> {
-            stalls.end();
-            upstream.resume();
-          });
+      outflow.onDrain(() -> {
+        stalls.end();
+        upstream.resume();
+      });
     }
   }
 

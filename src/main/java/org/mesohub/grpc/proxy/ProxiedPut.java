@@ -52,13 +52,12 @@ public final class ProxiedPut {
     return client
         .open(leader, LeaderProxyClient.Window.NARROW, PATH)
         .compose(request -> send(request, principal, address, body))
-        .recover(
-            failure ->
-                Future.failedFuture(
-                    failure instanceof ApiException
-                        ? failure
-                        : ApiException.unavailable(
-                            "the leader " + leader.id() + " cannot be reached: try again")));
+        .recover(failure ->
+            Future.failedFuture(
+                failure instanceof ApiException
+                    ? failure
+                    : ApiException.unavailable(
+                        "the leader " + leader.id() + " cannot be reached: try again")));
   }
 
   private static Buffer body(String source, ConsoleReport report) {

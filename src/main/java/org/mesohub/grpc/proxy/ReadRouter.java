@@ -84,20 +84,19 @@ public record ReadRouter(Leadership leadership, PortGuard guard) {
     request.exceptionHandler(ignored -> {});
     reads()
         .barrier()
-        .onComplete(
-            passed -> {
-              guard.calls().give(host, 1);
-              if (request.response().closed()) {
-                return;
-              }
-              if (passed.succeeded()) {
-                BarrierMark.set(request.headers());
-                serve.run();
-                request.resume();
-              } else {
-                decline.run();
-              }
-            });
+        .onComplete(passed -> {
+          guard.calls().give(host, 1);
+          if (request.response().closed()) {
+            return;
+          }
+          if (passed.succeeded()) {
+            BarrierMark.set(request.headers());
+            serve.run();
+            request.resume();
+          } else {
+            decline.run();
+          }
+        });
   }
 
   private SharedReads reads() {

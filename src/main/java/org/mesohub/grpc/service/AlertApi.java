@@ -203,15 +203,14 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
             .toList();
     failures.stream()
         .limit(FAILURES_MAX)
-        .forEach(
-            one ->
-                addProblem(
-                    response,
-                    state,
-                    Notice.warning(
-                        "values of %s are unknown: %s"
-                            .formatted(
-                                one.getKey(), view.scope().isAll() ? one.getValue() : WITHHELD))));
+        .forEach(one ->
+            addProblem(
+                response,
+                state,
+                Notice.warning(
+                    "values of %s are unknown: %s"
+                        .formatted(
+                            one.getKey(), view.scope().isAll() ? one.getValue() : WITHHELD))));
     if (failures.size() > FAILURES_MAX) {
       addProblem(
           response,

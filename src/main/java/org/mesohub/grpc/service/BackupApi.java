@@ -80,9 +80,8 @@ public final class BackupApi {
                       .map(BackupApi::id)
                       .collect(Collectors.toSet()),
                   request.getDrop().getDryRun())
-              .map(
-                  dropped ->
-                      RepairResponse.newBuilder().setDropped(DamageCodec.report(dropped)).build());
+              .map(dropped ->
+                  RepairResponse.newBuilder().setDropped(DamageCodec.report(dropped)).build());
       case STEP_NOT_SET -> throw invalid("a repair request must contain check, refill or drop");
     };
   }

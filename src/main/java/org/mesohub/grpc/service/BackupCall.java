@@ -96,11 +96,10 @@ final class BackupCall {
     withSecrets = options.getWithSecrets();
     return node.backups()
         .copy(options.getSkipDamaged(), options.getWithSecrets())
-        .map(
-            created -> {
-              opened(created);
-              return null;
-            });
+        .map(created -> {
+          opened(created);
+          return null;
+        });
   }
 
   private void opened(Backups.Copy opened) {

@@ -102,29 +102,27 @@ final class FollowCall {
       message.complete(null);
     } else if (current == null) {
       feed.next()
-          .onSuccess(
-              found -> {
-                if (found == null) {
-                  poll(message);
-                } else {
-                  begin(found, message);
-                }
-              })
+          .onSuccess(found -> {
+            if (found == null) {
+              poll(message);
+            } else {
+              begin(found, message);
+            }
+          })
           .onFailure(message::fail);
     } else {
       current
           .rows()
           .next(this::rows)
-          .onSuccess(
-              rows -> {
-                if (rows == null) {
-                  end(current, message);
-                } else if (rows.isEmpty()) {
-                  poll(message);
-                } else {
-                  message.complete(rows.get(0));
-                }
-              })
+          .onSuccess(rows -> {
+            if (rows == null) {
+              end(current, message);
+            } else if (rows.isEmpty()) {
+              poll(message);
+            } else {
+              message.complete(rows.get(0));
+            }
+          })
           .onFailure(message::fail);
     }
   }

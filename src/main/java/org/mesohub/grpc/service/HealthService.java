@@ -63,13 +63,12 @@ public record HealthService(Vertx vertx, Readiness readiness, Set<String> servic
 
   private Future<HealthListResponse> list() {
     return status()
-        .map(
-            status -> {
-              var list = HealthListResponse.newBuilder();
-              list.putStatuses("", response(status));
-              services.forEach(service -> list.putStatuses(service, response(status)));
-              return list.build();
-            });
+        .map(status -> {
+          var list = HealthListResponse.newBuilder();
+          list.putStatuses("", response(status));
+          services.forEach(service -> list.putStatuses(service, response(status)));
+          return list.build();
+        });
   }
 
   /** Sends the current status and every change, until the client disconnects. */
@@ -98,13 +97,12 @@ public record HealthService(Vertx vertx, Readiness readiness, Set<String> servic
         return;
       }
       status()
-          .onSuccess(
-              current -> {
-                if (current != lastSent) {
-                  lastSent = current;
-                  call.write(response(current));
-                }
-              });
+          .onSuccess(current -> {
+            if (current != lastSent) {
+              lastSent = current;
+              call.write(response(current));
+            }
+          });
     }
   }
 }

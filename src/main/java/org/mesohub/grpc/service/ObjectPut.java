@@ -104,11 +104,10 @@ final class ObjectPut {
     ObjectApi.Upload open = open();
     committed = true;
     return open.commit(ObjectResponses.hash("commit.tree_hash", commit.getTreeHash()))
-        .map(
-            stored -> {
-              stored(stored);
-              return null;
-            });
+        .map(stored -> {
+          stored(stored);
+          return null;
+        });
   }
 
   private void finish() {

@@ -102,16 +102,14 @@ public final class ObservationApi {
                 node.calledBy(principal.caller())
                     .status()
                     .map(status -> ResponseCodec.status(status, results.counts()))
-                    .map(
-                        status ->
-                            status.toBuilder()
-                                .putAllProfiles(node.profiles())
-                                .setAlerts(alerts.summary(principal))
-                                .addAllMqtt(principal.scope().isAll() ? mqtt.get() : List.of())
-                                .addAllProblems(
-                                    principal.scope().isAll() ? problems.get() : List.of())
-                                .mergeFrom(BackupApi.status(node, principal))
-                                .build()))
+                    .map(status ->
+                        status.toBuilder()
+                            .putAllProfiles(node.profiles())
+                            .setAlerts(alerts.summary(principal))
+                            .addAllMqtt(principal.scope().isAll() ? mqtt.get() : List.of())
+                            .addAllProblems(principal.scope().isAll() ? problems.get() : List.of())
+                            .mergeFrom(BackupApi.status(node, principal))
+                            .build()))
         .unary(
             "Compact",
             Right.ADMIN,
@@ -160,15 +158,13 @@ public final class ObservationApi {
         view.delete(selection, token, request.getDryRun(), principal.name())
             .map(ResponseCodec::delete);
     return request.hasPurge()
-        ? deleted.compose(
-            response ->
-                view.erase(selection, request.getDryRun())
-                    .map(
-                        erased ->
-                            response.toBuilder()
-                                .setErasedVersions(erased.versions())
-                                .addAllArchivedSources(erased.archivedSources())
-                                .build()))
+        ? deleted.compose(response ->
+            view.erase(selection, request.getDryRun())
+                .map(erased ->
+                    response.toBuilder()
+                        .setErasedVersions(erased.versions())
+                        .addAllArchivedSources(erased.archivedSources())
+                        .build()))
         : deleted;
   }
 

@@ -80,14 +80,13 @@ final class PutFilesCall {
     Future<Void> consumed = Futures.attempt(() -> dispatch(bytes));
     return consumed.succeeded()
         ? consumed
-        : consumed.recover(
-            failure -> {
-              if (current == null) {
-                return Future.failedFuture(failure);
-              }
-              current.fail(failure);
-              return Promise.<Void>promise().future();
-            });
+        : consumed.recover(failure -> {
+          if (current == null) {
+            return Future.failedFuture(failure);
+          }
+          current.fail(failure);
+          return Promise.<Void>promise().future();
+        });
   }
 
   private Future<Void> dispatch(MessageBytes bytes) {

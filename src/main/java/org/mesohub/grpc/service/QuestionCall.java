@@ -67,11 +67,10 @@ public record QuestionCall(CallContexts contexts) {
 
     var done = new CompletableFuture<Void>();
     long timer = call.vertx().setPeriodic(HEARTBEAT_MS, id -> sendHeartbeat(call));
-    call.cleanup(
-        () -> {
-          call.vertx().cancelTimer(timer);
-          done.complete(null);
-        });
+    call.cleanup(() -> {
+      call.vertx().cancelTimer(timer);
+      done.complete(null);
+    });
     Gathering.forPeer(answerer, question, network -> names.getOrDefault(network, network))
         .compose(divided -> divided.results(done))
         .compose(results -> call.vertx().executeBlocking(() -> pack(results), false))

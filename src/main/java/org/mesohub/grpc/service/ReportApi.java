@@ -83,16 +83,15 @@ public record ReportApi(CallContexts contexts, ResultCache results) {
     return query
         .prepare()
         .map(context::shared)
-        .compose(
-            read -> {
-              Supplier<Pages> make =
-                  () ->
-                      new ReportPages(
-                          query,
-                          query.open(call.vertx(), read, answerer.workspaces()),
-                          context.notices());
-              return StatsCall.cached(call, results, read, "mesohub.v1.Report", make);
-            });
+        .compose(read -> {
+          Supplier<Pages> make =
+              () ->
+                  new ReportPages(
+                      query,
+                      query.open(call.vertx(), read, answerer.workspaces()),
+                      context.notices());
+          return StatsCall.cached(call, results, read, "mesohub.v1.Report", make);
+        });
   }
 
   /** Reports failed peers first, because they may have the data that was not found. */

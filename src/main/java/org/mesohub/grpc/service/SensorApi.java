@@ -39,11 +39,10 @@ public record SensorApi(Vertx vertx, Sensors sensors) {
   }
 
   private Future<ListSensorsResponse> list(Principal by, ListSensorsRequest request) {
-    return onWorker(
-        () ->
-            sensors.list(AnswerApi.scope(by), request).toBuilder()
-                .addAllVariables(VariableChoices.all())
-                .build());
+    return onWorker(() ->
+        sensors.list(AnswerApi.scope(by), request).toBuilder()
+            .addAllVariables(VariableChoices.all())
+            .build());
   }
 
   private Future<SetSensorsResponse> set(Principal by, SetSensorsRequest request) {
@@ -56,11 +55,10 @@ public record SensorApi(Vertx vertx, Sensors sensors) {
   }
 
   private Future<ForgetSensorsResponse> forget(Principal by, ForgetSensorsRequest request) {
-    return onWorker(
-        () ->
-            ForgetSensorsResponse.newBuilder()
-                .setForgotten(sensors.forget(AnswerApi.scope(by), request))
-                .build());
+    return onWorker(() ->
+        ForgetSensorsResponse.newBuilder()
+            .setForgotten(sensors.forget(AnswerApi.scope(by), request))
+            .build());
   }
 
   private <T> Future<T> onWorker(Supplier<T> work) {

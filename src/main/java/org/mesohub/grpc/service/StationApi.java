@@ -99,20 +99,19 @@ public record StationApi(NodeApi node) {
 
   private Future<EditResponse> edit(Principal principal, EditRequest request) {
     return (request.hasEndRule() ? end(principal, request) : commit(principal, request))
-        .map(
-            done ->
-                EditResponse.newBuilder()
-                    .setCommit(done.commit())
-                    .addAllEdits(
-                        done.edits().stream()
-                            .limit(2L * EDITS_MAX)
-                            .map(EditCodec::write)
-                            .map(TypedNotes::withFields)
-                            .toList())
-                    .setUnchanged(done.unchanged())
-                    .addAllWarnings(done.warnings())
-                    .addAllTypedNotices(NoticeCodec.write(done.notices()))
-                    .build());
+        .map(done ->
+            EditResponse.newBuilder()
+                .setCommit(done.commit())
+                .addAllEdits(
+                    done.edits().stream()
+                        .limit(2L * EDITS_MAX)
+                        .map(EditCodec::write)
+                        .map(TypedNotes::withFields)
+                        .toList())
+                .setUnchanged(done.unchanged())
+                .addAllWarnings(done.warnings())
+                .addAllTypedNotices(NoticeCodec.write(done.notices()))
+                .build());
   }
 
   private Future<StationEdits.Outcome> commit(Principal principal, EditRequest request) {
@@ -143,9 +142,8 @@ public record StationApi(NodeApi node) {
         .compose(view.edits()::list)
         .map(entries -> entries.stream().map(StationEdits.Entry::edit).toList())
         .map(new RuleEnding(end.getId(), end.getTimeUs())::plan)
-        .map(
-            all ->
-                new StationEdits.Request(all, request.getDryRun(), principal.name(), any -> true))
+        .map(all ->
+            new StationEdits.Request(all, request.getDryRun(), principal.name(), any -> true))
         .compose(view.edits()::edit);
   }
 
@@ -191,16 +189,13 @@ public record StationApi(NodeApi node) {
     Set<String> kinds = Set.copyOf(request.getKindsList());
     Set<Long> commits = Set.copyOf(request.getCommitsList());
     withAllIds(view, selection, request.getScope() == SCOPE_LOCAL)
-        .map(
-            all ->
-                new StationEdits.Filter(
-                    all, kinds, request.getWithdrawn(), request.getAsOfCommit(), any -> true))
+        .map(all ->
+            new StationEdits.Filter(
+                all, kinds, request.getWithdrawn(), request.getAsOfCommit(), any -> true))
         .compose(view.edits()::list)
-        .map(
-            all ->
-                all.stream()
-                    .filter(
-                        one -> commits.isEmpty() || commits.contains(one.edit().stamp().commit())))
+        .map(all ->
+            all.stream()
+                .filter(one -> commits.isEmpty() || commits.contains(one.edit().stamp().commit())))
         .onComplete(entries -> write(call, entries.iterator(), request.getOutside()), call::fail);
   }
 
@@ -218,17 +213,15 @@ public record StationApi(NodeApi node) {
             .within(Scope.AUTO)
             .aside(ReadCode.FORMER_IDS_UNKNOWN::of);
     return all.asksPeers(named)
-        .compose(
-            asks ->
-                asks ? all.stations(named) : Future.succeededFuture(List.<NodeApi.StationInfo>of()))
-        .map(
-            listed -> {
-              var ids = new LinkedHashSet<>(named.stations());
-              listed.stream()
-                  .flatMap(NodeApi.StationInfo::keys)
-                  .forEach(key -> ids.add(new StationSelector(key.network(), key.station())));
-              return named.withStations(List.copyOf(ids));
-            });
+        .compose(asks ->
+            asks ? all.stations(named) : Future.succeededFuture(List.<NodeApi.StationInfo>of()))
+        .map(listed -> {
+          var ids = new LinkedHashSet<>(named.stations());
+          listed.stream()
+              .flatMap(NodeApi.StationInfo::keys)
+              .forEach(key -> ids.add(new StationSelector(key.network(), key.station())));
+          return named.withStations(List.copyOf(ids));
+        });
   }
 
   private static void write(Call call, Iterator<StationEdits.Entry> remaining, boolean outside) {
@@ -266,23 +259,20 @@ public record StationApi(NodeApi node) {
         .histories(
             new StationEdits.Filter(
                 selection, Set.of(), false, request.getAsOfCommit(), any -> true))
-        .compose(
-            stored ->
-                request.getAsOfCommit() != 0 || request.getScope() == SCOPE_LOCAL
-                    ? Future.succeededFuture(stored)
-                    : PartnerHistories.add(
-                        ReadContext.of(view, Notices.acceptingFailures()), selection, stored))
-        .map(
-            histories -> {
-              var response = ShowResponse.newBuilder().setOutside(request.getOutside());
-              histories.forEach(
-                  (key, history) ->
-                      response
-                          .addStationsBuilder()
-                          .setNetwork(key.network())
-                          .setStation(key.station())
-                          .setHistory(TypedNotes.withFields(EditCodec.write(history))));
-              return response.build();
-            });
+        .compose(stored ->
+            request.getAsOfCommit() != 0 || request.getScope() == SCOPE_LOCAL
+                ? Future.succeededFuture(stored)
+                : PartnerHistories.add(
+                    ReadContext.of(view, Notices.acceptingFailures()), selection, stored))
+        .map(histories -> {
+          var response = ShowResponse.newBuilder().setOutside(request.getOutside());
+          histories.forEach((key, history) ->
+              response
+                  .addStationsBuilder()
+                  .setNetwork(key.network())
+                  .setStation(key.station())
+                  .setHistory(TypedNotes.withFields(EditCodec.write(history))));
+          return response.build();
+        });
   }
 }

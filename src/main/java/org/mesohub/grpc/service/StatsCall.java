@@ -30,27 +30,23 @@ record StatsCall(CallContexts contexts, ResultCache results) {
     Answerer answerer = contexts.answerer(call, context);
     answerer
         .statistics(QuestionCodec.read(message, System.currentTimeMillis() * 1_000))
-        .compose(
-            query -> {
-              // The margins that statistics read must not count as matching rows.
-              Query rows =
-                  query.request().query().within(query.request().widestRange()).toBuilder()
-                      .variables(message.getVariablesList())
-                      .build();
-              Explanation why =
-                  message.hasExplain()
-                      ? new Explanation(
-                          answerer,
-                          new Question.Rows(rows, message.getDerive()),
-                          message.getExplain())
-                      : null;
-              return query
-                  .prepare()
-                  .compose(
-                      read ->
-                          pages(call, answerer, query, context.shared(read), message.getArrow()))
-                  .map(pages -> why == null ? pages : why.addToStatistics(pages));
-            })
+        .compose(query -> {
+          // The margins that statistics read must not count as matching rows.
+          Query rows =
+              query.request().query().within(query.request().widestRange()).toBuilder()
+                  .variables(message.getVariablesList())
+                  .build();
+          Explanation why =
+              message.hasExplain()
+                  ? new Explanation(
+                      answerer, new Question.Rows(rows, message.getDerive()), message.getExplain())
+                  : null;
+          return query
+              .prepare()
+              .compose(
+                  read -> pages(call, answerer, query, context.shared(read), message.getArrow()))
+              .map(pages -> why == null ? pages : why.addToStatistics(pages));
+        })
         .onComplete(pages -> Outbound.pump(call, pages, call::fail), call::fail);
   }
 

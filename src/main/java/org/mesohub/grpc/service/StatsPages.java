@@ -114,9 +114,8 @@ final class StatsPages implements Pages {
     if (stream.indexColumns().isEmpty()) {
       stream
           .columns()
-          .forEach(
-              one ->
-                  header.addColumnsBuilder().setName(one.name()).setIsTime(one.measure().isTime()));
+          .forEach(one ->
+              header.addColumnsBuilder().setName(one.name()).setIsTime(one.measure().isTime()));
     } else {
       stream.indexColumns().forEach(one -> header.addColumns(StatisticsCodec.column(one)));
     }

@@ -166,28 +166,25 @@ public final class CallTranscoder {
       BodyDecoder decoder) {
     var peeked = new PeekedRequest(request, guard);
     try {
-      peeked.peek(
-          body -> {
-            if (!request.isEnded()) {
-              refuse(
-                  request,
-                  413,
-                  "a JSON or gRPC-Web request is limited to "
-                      + PeekedRequest.BYTES_MAX
-                      + " bytes: use gRPC");
-              return;
-            }
-            try {
-              peeked.replace(decoder.messages(body));
-            } catch (InvalidProtocolBufferException
-                | DecodeException
-                | IllegalArgumentException e) {
-              refuse(request, 400, expected + ": " + e.getMessage());
-              return;
-            }
-            grpc.handle(new TranscodedRequest(peeked, transcoded));
-            peeked.resume();
-          });
+      peeked.peek(body -> {
+        if (!request.isEnded()) {
+          refuse(
+              request,
+              413,
+              "a JSON or gRPC-Web request is limited to "
+                  + PeekedRequest.BYTES_MAX
+                  + " bytes: use gRPC");
+          return;
+        }
+        try {
+          peeked.replace(decoder.messages(body));
+        } catch (InvalidProtocolBufferException | DecodeException | IllegalArgumentException e) {
+          refuse(request, 400, expected + ": " + e.getMessage());
+          return;
+        }
+        grpc.handle(new TranscodedRequest(peeked, transcoded));
+        peeked.resume();
+      });
     } catch (ApiException e) {
       refuse(request, 429, PortGuard.TOO_MANY);
     }

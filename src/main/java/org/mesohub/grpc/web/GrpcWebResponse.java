@@ -55,9 +55,8 @@ public final class GrpcWebResponse extends TranscodedResponse {
 
   private static Buffer trailerFrame(MultiMap trailers) {
     var lines = new StringBuilder();
-    trailers.forEach(
-        (name, value) ->
-            lines.append(name.toLowerCase(Locale.ROOT)).append(": ").append(value).append("\r\n"));
+    trailers.forEach((name, value) ->
+        lines.append(name.toLowerCase(Locale.ROOT)).append(": ").append(value).append("\r\n"));
     Buffer text = Buffer.buffer(lines.toString());
     return Buffer.buffer().appendByte(TRAILERS).appendInt(text.length()).appendBuffer(text);
   }

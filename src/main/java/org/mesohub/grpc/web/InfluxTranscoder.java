@@ -201,12 +201,11 @@ public record InfluxTranscoder(
           }
           reply.results(InfluxStatements.results(query, principal.scope(), state));
         };
-    request.handler(
-        bytes -> {
-          if (form.appendBuffer(bytes).length() > FORM_BYTES_MAX) {
-            reply.error(413, "the statements are longer than " + FORM_BYTES_MAX + " bytes");
-          }
-        });
+    request.handler(bytes -> {
+      if (form.appendBuffer(bytes).length() > FORM_BYTES_MAX) {
+        reply.error(413, "the statements are longer than " + FORM_BYTES_MAX + " bytes");
+      }
+    });
     request.endHandler(end -> guarded(request, reply, respond));
   }
 

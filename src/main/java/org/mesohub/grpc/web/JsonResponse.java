@@ -196,14 +196,12 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
     return workers
         .executeBlocking(work, false)
         .onFailure(this::failed)
-        .compose(
-            piece ->
-                send(piece.text)
-                    .compose(
-                        ignored ->
-                            piece.remaining.hasNext()
-                                ? send(() -> Piece.of(piece.remaining))
-                                : Future.succeededFuture()));
+        .compose(piece ->
+            send(piece.text)
+                .compose(ignored ->
+                    piece.remaining.hasNext()
+                        ? send(() -> Piece.of(piece.remaining))
+                        : Future.succeededFuture()));
   }
 
   private void failed(Throwable failure) {

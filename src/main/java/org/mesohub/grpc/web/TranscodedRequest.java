@@ -44,13 +44,11 @@ class TranscodedRequest extends HeaderOverrideRequest {
     MultiMap headers = MultiMap.caseInsensitiveMultiMap();
     request
         .headers()
-        .forEach(
-            (name, value) -> {
-              if (!DROPPED_HEADERS.contains(name.toLowerCase(Locale.ROOT))
-                  && !name.startsWith(":")) {
-                headers.add(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!DROPPED_HEADERS.contains(name.toLowerCase(Locale.ROOT)) && !name.startsWith(":")) {
+            headers.add(name, value);
+          }
+        });
     return headers;
   }
 

@@ -241,12 +241,11 @@ abstract class TranscodedResponse implements InvocationHandler {
   private Future<Void> end() {
     if (!trailers.contains(RawStatus.STATUS)) {
       // A trailers-only response has its status in the headers.
-      headers.forEach(
-          (name, value) -> {
-            if (!CONTENT_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
-              trailers.add(name, value);
-            }
-          });
+      headers.forEach((name, value) -> {
+        if (!CONTENT_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
+          trailers.add(name, value);
+        }
+      });
     }
     boolean trailersOnly = !begun;
     if (trailersOnly) {

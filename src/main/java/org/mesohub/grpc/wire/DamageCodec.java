@@ -36,14 +36,13 @@ public final class DamageCodec {
             .addAllObjects(objects.stream().limit(LISTED_MAX).toList());
     days.entrySet().stream()
         .limit(daysMax)
-        .forEach(
-            day ->
-                report.addDays(
-                    DamagedDay.newBuilder()
-                        .setDay(day.getKey().toString())
-                        .addAllNetworks(day.getValue().networks())
-                        .setMissingChunks(day.getValue().missing())
-                        .setCorruptChunks(day.getValue().corrupt())));
+        .forEach(day ->
+            report.addDays(
+                DamagedDay.newBuilder()
+                    .setDay(day.getKey().toString())
+                    .addAllNetworks(day.getValue().networks())
+                    .setMissingChunks(day.getValue().missing())
+                    .setCorruptChunks(day.getValue().corrupt())));
     return report.build();
   }
 

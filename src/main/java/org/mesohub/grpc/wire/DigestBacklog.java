@@ -80,13 +80,12 @@ public final class DigestBacklog {
    */
   public void update(Map<Subject, Digest> digests) {
     current = digests;
-    resumedChecksums.forEach(
-        (subject, sum) -> {
-          Digest digest = digests.get(subject);
-          if (digest != null && digest.sum() == sum) {
-            sent.put(subject, digest);
-          }
-        });
+    resumedChecksums.forEach((subject, sum) -> {
+      Digest digest = digests.get(subject);
+      if (digest != null && digest.sum() == sum) {
+        sent.put(subject, digest);
+      }
+    });
     resumedChecksums = Map.of();
     sent.keySet().retainAll(digests.keySet());
     pending.retainAll(digests.keySet());

@@ -62,12 +62,11 @@ final class PreviewCodec {
     out.addAllHeadings(question.headings());
     question
         .choices()
-        .forEach(
-            choice ->
-                out.addChoicesBuilder()
-                    .setValue(choice.value())
-                    .setLabel(choice.label())
-                    .setNotice(message(choice.notice())));
+        .forEach(choice ->
+            out.addChoicesBuilder()
+                .setValue(choice.value())
+                .setLabel(choice.label())
+                .setNotice(message(choice.notice())));
   }
 
   private static void table(InputTable table, Preview.Table.Builder out) {

@@ -139,11 +139,10 @@ public final class ResponseCodec {
       trailers.set(
           PEERS_TRAILER,
           peers.stream()
-              .map(
-                  peer ->
-                      URLEncoder.encode(peer.getCluster(), StandardCharsets.UTF_8)
-                          + "="
-                          + peer.getState())
+              .map(peer ->
+                  URLEncoder.encode(peer.getCluster(), StandardCharsets.UTF_8)
+                      + "="
+                      + peer.getState())
               .collect(Collectors.joining(",")));
     }
   }

@@ -13,13 +13,12 @@ public final class VariableChoices {
 
   public static List<Preview.Variable> all() {
     return ColumnText.choices().stream()
-        .map(
-            variable ->
-                Preview.Variable.newBuilder()
-                    .setId(variable.id())
-                    .setKindValue(variable.kind().ordinal())
-                    .addAllUnits(TargetChoices.units(variable))
-                    .build())
+        .map(variable ->
+            Preview.Variable.newBuilder()
+                .setId(variable.id())
+                .setKindValue(variable.kind().ordinal())
+                .addAllUnits(TargetChoices.units(variable))
+                .build())
         .toList();
   }
 }

@@ -125,11 +125,10 @@ public final class BodyPump {
 
   private void awaitDrain() {
     stalls.begin();
-    outflow.onDrain(
-        () -> {
-          stalls.end();
-          run();
-        });
+    outflow.onDrain(() -> {
+      stalls.end();
+      run();
+    });
   }
 
   private void cancelStalled(long stalledMillis) {

@@ -41,12 +41,11 @@ public final class BufferedBody implements BodySource {
       PreparedRead read, Consumer<List<Column>> begin, Consumer<AnswerBatch> consumer) {
     return read.begin()
         .map(this::requireOpen)
-        .compose(
-            result -> {
-              reading = result;
-              begin.accept(result.header().columns());
-              return ResultDrain.into(result, consumer);
-            })
+        .compose(result -> {
+          reading = result;
+          begin.accept(result.header().columns());
+          return ResultDrain.into(result, consumer);
+        })
         .map(this::requireOpen);
   }
 

@@ -50,11 +50,10 @@ public final class DayVersions {
             ? context.days(range).map(DayVersions::hash)
             : version.compose(now -> days(context, new Key(view, now.epoch(), first, last)));
     Future<String> rules =
-        version.compose(
-            now ->
-                now.lists().equals(List.of())
-                    ? Future.succeededFuture("")
-                    : rules(context, new Key(view, now.lists(), first, last)));
+        version.compose(now ->
+            now.lists().equals(List.of())
+                ? Future.succeededFuture("")
+                : rules(context, new Key(view, now.lists(), first, last)));
     return Future.all(days, rules).map(both -> both.list().toString());
   }
 

@@ -129,28 +129,27 @@ public final class Exchange {
    * @param staleness zero for linearizable reads
    */
   public void admit(Duration staleness, Runnable route) {
-    guarded(
-        () -> {
-          String inUrl = syntax.token(this);
-          rc.response()
-              .putHeader("access-control-allow-origin", "*")
-              .putHeader("cache-control", "private, no-cache")
-              .putHeader("access-control-expose-headers", EXPOSED);
-          // The header takes precedence, since URLs end up in logs and histories.
-          String inHeader = Credentials.token(rc.request().getHeader("authorization"));
-          token = inHeader != null || inUrl.isEmpty() ? inHeader : inUrl;
-          caller = web.access().reader(token, host(), rc.request());
-          view = NetworkView.of(caller.scope(), web.federation());
-          reads =
-              ReadContext.of(
-                  web.node(), web.federation(), caller.profiled(profile), staleness, notices());
-          holdSnapshot();
-          params = params == null ? null : params.resolving(this::network);
-          acceptsPartial = PartialPolicy.allows(rc.request(), web.partialAllowed());
-          completeness.allowPartial(acceptsPartial);
-          maxCopyAge = PartialPolicy.maxCopyAge(rc.request());
-          route.run();
-        });
+    guarded(() -> {
+      String inUrl = syntax.token(this);
+      rc.response()
+          .putHeader("access-control-allow-origin", "*")
+          .putHeader("cache-control", "private, no-cache")
+          .putHeader("access-control-expose-headers", EXPOSED);
+      // The header takes precedence, since URLs end up in logs and histories.
+      String inHeader = Credentials.token(rc.request().getHeader("authorization"));
+      token = inHeader != null || inUrl.isEmpty() ? inHeader : inUrl;
+      caller = web.access().reader(token, host(), rc.request());
+      view = NetworkView.of(caller.scope(), web.federation());
+      reads =
+          ReadContext.of(
+              web.node(), web.federation(), caller.profiled(profile), staleness, notices());
+      holdSnapshot();
+      params = params == null ? null : params.resolving(this::network);
+      acceptsPartial = PartialPolicy.allows(rc.request(), web.partialAllowed());
+      completeness.allowPartial(acceptsPartial);
+      maxCopyAge = PartialPolicy.maxCopyAge(rc.request());
+      route.run();
+    });
   }
 
   private Completeness completeness(boolean partialAllowed) {
@@ -280,13 +279,12 @@ public final class Exchange {
     reservation = own;
     rc.addBodyEndHandler(ended -> own.release());
     return own.granted()
-        .map(
-            granted -> {
-              if (rc.response().closed()) {
-                throw ApiException.unavailable("the client has disconnected");
-              }
-              return granted;
-            });
+        .map(granted -> {
+          if (rc.response().closed()) {
+            throw ApiException.unavailable("the client has disconnected");
+          }
+          return granted;
+        });
   }
 
   /** Runs a task when there is working memory for it. Not after {@link #reserve}. */

@@ -24,11 +24,10 @@ final class RestartableRead implements PreparedRead {
   static Future<PreparedRead> of(Supplier<Future<PreparedRead>> prepare) {
     return prepare
         .get()
-        .map(
-            read -> {
-              AnswerName name = read.name();
-              return name == null || name.lasting() ? read : new RestartableRead(read, prepare);
-            });
+        .map(read -> {
+          AnswerName name = read.name();
+          return name == null || name.lasting() ? read : new RestartableRead(read, prepare);
+        });
   }
 
   @Override

@@ -145,13 +145,12 @@ final class SpooledBody implements BodySource {
               }
               return file != null && spool.append(file, bytes.getBytes());
             })
-        .map(
-            written -> {
-              if (!written) {
-                overflow(bytes);
-              }
-              return Buffer.buffer();
-            });
+        .map(written -> {
+          if (!written) {
+            overflow(bytes);
+          }
+          return Buffer.buffer();
+        });
   }
 
   private void overflow(Buffer bytes) {

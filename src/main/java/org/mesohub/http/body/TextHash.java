@@ -13,11 +13,10 @@ public final class TextHash {
 
   public static String of(Stream<String> texts) {
     MessageDigest digest = Sha256.newDigest();
-    texts.forEachOrdered(
-        text -> {
-          digest.update(text.getBytes(UTF_8));
-          digest.update((byte) 0);
-        });
+    texts.forEachOrdered(text -> {
+      digest.update(text.getBytes(UTF_8));
+      digest.update((byte) 0);
+    });
     return HexFormat.of().formatHex(digest.digest());
   }
 }

@@ -74,11 +74,10 @@ final class EdrBody implements BodySource {
     reading = stream;
     result.begin(stream.header().columns());
     return ResultDrain.into(stream, batch -> memory.holdBytes(result.add(batch)))
-        .compose(
-            done -> {
-              removedValues += stream.removedValues();
-              return onWorker(this::end);
-            });
+        .compose(done -> {
+          removedValues += stream.removedValues();
+          return onWorker(this::end);
+        });
   }
 
   private Buffer end() {

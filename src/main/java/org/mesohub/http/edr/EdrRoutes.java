@@ -242,12 +242,11 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
     ReadContext context = exchange.context();
     return context
         .select(Selection.ALL.withStations(List.of(new StationSelector("", id))), 0)
-        .compose(
-            selected ->
-                selected.ownIds().isEmpty()
-                    ? Future.succeededFuture(List.<StationInfo>of())
-                    // A peer that is no partner may hold another own station of that id.
-                    : context.stations(selected.selection()))
+        .compose(selected ->
+            selected.ownIds().isEmpty()
+                ? Future.succeededFuture(List.<StationInfo>of())
+                // A peer that is no partner may hold another own station of that id.
+                : context.stations(selected.selection()))
         .map(own -> own.size() == 1 ? own.get(0).key().network() + ":" + id : id);
   }
 
@@ -271,20 +270,17 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
                 ? named
                 : named.withStations(
                     EdrCollection.named(sites, location, named)
-                        .map(
-                            key ->
-                                new StationSelector(
-                                    key.station().equals(location) ? "" : key.network(),
-                                    key.station()))
+                        .map(key ->
+                            new StationSelector(
+                                key.station().equals(location) ? "" : key.network(), key.station()))
                         .toList());
     return caches
         .stations(
             exchange, named, cache -> cache.confirmed(exchange, exchange.scope(), named, needed))
-        .map(
-            known -> {
-              known.readable().requireComplete(range);
-              return known;
-            });
+        .map(known -> {
+          known.readable().requireComplete(range);
+          return known;
+        });
   }
 
   private Future<EdrCollection> collection(Exchange exchange, Known known, Dataset dataset) {
@@ -312,26 +308,23 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
                 .findFirst()
                 .orElse(dataset);
         return collection(exchange, known, own)
-            .map(
-                found ->
-                    new EdrCollection(dataset, found.columns(), found.sites(), found.tracks()));
+            .map(found ->
+                new EdrCollection(dataset, found.columns(), found.sites(), found.tracks()));
       }
       return collection(exchange, known, dataset);
     }
     Query rows = Query.of(selection(exchange, range));
     return LegacyStations.mergedWith(known.sites(), exchange, rows, false)
-        .compose(
-            sites ->
-                exchange
-                    .onWorker(() -> dataset(exchange, Dataset.of(sites)))
-                    .compose(dataset -> collection(exchange, known, dataset))
-                    .map(
-                        own ->
-                            new EdrCollection(
-                                own.dataset(),
-                                TableColumns.union(own.columns(), VariableDictionary.mesowest()),
-                                sites,
-                                own.tracks())));
+        .compose(sites ->
+            exchange
+                .onWorker(() -> dataset(exchange, Dataset.of(sites)))
+                .compose(dataset -> collection(exchange, known, dataset))
+                .map(own ->
+                    new EdrCollection(
+                        own.dataset(),
+                        TableColumns.union(own.columns(), VariableDictionary.mesowest()),
+                        sites,
+                        own.tracks())));
   }
 
   private void query(Exchange exchange, Kind kind) {

@@ -109,10 +109,8 @@ public record ErddapRoutes(MetadataCaches caches, NetworkDescriptions networks) 
       case "3:categorize" ->
           exchange.then(
               confirmed(exchange)
-                  .compose(
-                      known ->
-                          lookup(exchange, known)
-                              .values(datasets(exchange, known), category(path[1]))),
+                  .compose(known ->
+                      lookup(exchange, known).values(datasets(exchange, known), category(path[1]))),
               values -> categories(exchange, "Category", values, "/" + path[1], type));
       case "4:categorize" -> list(exchange, type, Map.of(category(path[1]), path[2]));
       default ->

@@ -77,11 +77,10 @@ public final class TableBody implements BodySource {
       return vertx.executeBlocking(() -> finish(begun, current), false);
     }
     return rows.next()
-        .map(
-            bytes -> {
-              inputEnded = bytes == null;
-              return bytes == null ? Buffer.buffer() : bytes;
-            });
+        .map(bytes -> {
+          inputEnded = bytes == null;
+          return bytes == null ? Buffer.buffer() : bytes;
+        });
   }
 
   /** Runs on a worker. */
@@ -93,19 +92,17 @@ public final class TableBody implements BodySource {
 
   private Future<@Nullable Buffer> open() {
     return read.begin()
-        .map(
-            opened -> {
-              if (closed) {
-                opened.close();
-              }
-              result = opened;
-              TableAnswer target = tables.apply(opened.header().columns());
-              table = target;
-              target.begin(opened.header().columns());
-              pieces =
-                  new RowPieces(vertx, opened, target::pieceRows, piece -> write(target, piece));
-              return Buffer.buffer();
-            });
+        .map(opened -> {
+          if (closed) {
+            opened.close();
+          }
+          result = opened;
+          TableAnswer target = tables.apply(opened.header().columns());
+          table = target;
+          target.begin(opened.header().columns());
+          pieces = new RowPieces(vertx, opened, target::pieceRows, piece -> write(target, piece));
+          return Buffer.buffer();
+        });
   }
 
   /** Runs on a worker. */

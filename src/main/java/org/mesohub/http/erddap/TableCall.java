@@ -106,17 +106,16 @@ final class TableCall {
     }
     return caches
         .stations(exchange, selection(), cache -> cache.confirmed(exchange, scope, selection()))
-        .compose(
-            known -> {
-              Optional<Dataset> found = find(known);
-              if (found.isEmpty()) {
-                known.readable().requireComplete(TimeRange.ALL); // its rows may all be lost
-                throw unknown();
-              }
-              return columns
-                  .confirmed(exchange, known, found.get())
-                  .map(stored -> new Schema(found.get(), stored, known));
-            });
+        .compose(known -> {
+          Optional<Dataset> found = find(known);
+          if (found.isEmpty()) {
+            known.readable().requireComplete(TimeRange.ALL); // its rows may all be lost
+            throw unknown();
+          }
+          return columns
+              .confirmed(exchange, known, found.get())
+              .map(stored -> new Schema(found.get(), stored, known));
+        });
   }
 
   private Selection selection() {
@@ -128,16 +127,14 @@ final class TableCall {
   Future<Schema> cached() {
     return caches
         .stations(exchange, selection(), StationCache::local)
-        .compose(
-            known ->
-                find(known)
-                    .or(() -> exchange.isFederated() ? Dataset.ofNetworkId(id) : Optional.empty())
-                    .map(
-                        dataset ->
-                            columns
-                                .cached(dataset.networks(), scope)
-                                .map(stored -> new Schema(dataset, stored, known)))
-                    .orElseGet(this::confirmed));
+        .compose(known ->
+            find(known)
+                .or(() -> exchange.isFederated() ? Dataset.ofNetworkId(id) : Optional.empty())
+                .map(dataset ->
+                    columns
+                        .cached(dataset.networks(), scope)
+                        .map(stored -> new Schema(dataset, stored, known)))
+                .orElseGet(this::confirmed));
   }
 
   /** Enough for rows without a description: no station list, and stored columns only if needed. */
@@ -149,11 +146,10 @@ final class TableCall {
     return exchange
         .local()
         .days(TimeRange.ALL)
-        .compose(
-            days ->
-                days.stream().anyMatch(day -> day.getValue().present().contains(dataset.network()))
-                    ? minimal(dataset)
-                    : cached());
+        .compose(days ->
+            days.stream().anyMatch(day -> day.getValue().present().contains(dataset.network()))
+                ? minimal(dataset)
+                : cached());
   }
 
   private Future<Schema> minimal(Dataset dataset) {

@@ -66,14 +66,13 @@ public record EventRoutes(MetadataCaches caches) {
                     selected ->
                         exchange
                             .respond()
-                            .subscribe(
-                                () ->
-                                    open(
-                                        exchange,
-                                        rows,
-                                        selected.confine(rows.query()),
-                                        since,
-                                        places)));
+                            .subscribe(() ->
+                                open(
+                                    exchange,
+                                    rows,
+                                    selected.confine(rows.query()),
+                                    since,
+                                    places)));
               });
         });
   }

@@ -91,12 +91,11 @@ final class EventStreamBody implements BodySource {
     }
     return currentPlaces
         .get()
-        .map(
-            places -> {
-              rows.update(places);
-              records = now.lists();
-              return places;
-            });
+        .map(places -> {
+          rows.update(places);
+          records = now.lists();
+          return places;
+        });
   }
 
   private Buffer begin(@Nullable Round found) {

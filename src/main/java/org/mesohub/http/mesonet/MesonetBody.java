@@ -144,13 +144,11 @@ final class MesonetBody implements BodySource {
     Future<@Nullable AnswerBatch> first = ahead != null || result != null ? ahead : openNext();
     ahead = null;
     if (first != null) {
-      return first.compose(
-          batch -> {
-            json.begin(
-                Objects.requireNonNull(result).header().columns(),
-                (MesonetPlan.Rows) steps.element());
-            return take(batch);
-          });
+      return first.compose(batch -> {
+        json.begin(
+            Objects.requireNonNull(result).header().columns(), (MesonetPlan.Rows) steps.element());
+        return take(batch);
+      });
     }
     if (result != null) {
       // Not encoded in the callback, which reads ahead while this batch is still being sent.
@@ -171,23 +169,20 @@ final class MesonetBody implements BodySource {
   private Future<Void> collect(StatisticsRead read) {
     return statistics
         .apply(read)
-        .compose(
-            opened -> {
-              open.add(opened);
-              return Future.<Void>future(end -> drain(read, opened.result(), end))
-                  .andThen(
-                      done -> {
-                        open.remove(opened);
-                        opened.close().run();
-                      })
-                  .map(
-                      done -> {
-                        StatisticsResult result = opened.result();
-                        json.statisticsEnded(read, result.sources(), result.removedValues());
-                        result.peers().forEach(this::add);
-                        return done;
-                      });
-            });
+        .compose(opened -> {
+          open.add(opened);
+          return Future.<Void>future(end -> drain(read, opened.result(), end))
+              .andThen(done -> {
+                open.remove(opened);
+                opened.close().run();
+              })
+              .map(done -> {
+                StatisticsResult result = opened.result();
+                json.statisticsEnded(read, result.sources(), result.removedValues());
+                result.peers().forEach(this::add);
+                return done;
+              });
+        });
   }
 
   private void drain(StatisticsRead read, StatisticsResult from, Promise<Void> end) {
@@ -233,15 +228,14 @@ final class MesonetBody implements BodySource {
       return null;
     }
     return read.begin()
-        .compose(
-            opened -> {
-              if (closed) {
-                opened.close();
-                return Future.failedFuture(new CancellationException("the response was closed"));
-              }
-              result = opened;
-              return opened.next(batch -> batch);
-            });
+        .compose(opened -> {
+          if (closed) {
+            opened.close();
+            return Future.failedFuture(new CancellationException("the response was closed"));
+          }
+          result = opened;
+          return opened.next(batch -> batch);
+        });
   }
 
   /** Runs on a worker. */

@@ -101,19 +101,17 @@ final class MesonetReads {
         stations != null && request.readsGauge(stations)
             ? RainReads.of(answerer.context(), step.query())
             : Future.succeededFuture(RainReads.NONE);
-    return earlier.compose(
-        rain ->
-            answerer
-                .table(new Question.Table(step.query(), step.latest(), List.of()))
-                .map(rain::before));
+    return earlier.compose(rain ->
+        answerer
+            .table(new Question.Table(step.query(), step.latest(), List.of()))
+            .map(rain::before));
   }
 
   private Future<Planned> plan(StatisticsRead read) {
     return answerer
         .statistics(new Question.Statistics(read.options(), nowMicros))
-        .compose(
-            answer ->
-                PreparedReads.restartable(answer::prepare).map(rows -> new Planned(answer, rows)));
+        .compose(answer ->
+            PreparedReads.restartable(answer::prepare).map(rows -> new Planned(answer, rows)));
   }
 
   private PreparedRead keep(StatisticsRead read, Planned plan) {

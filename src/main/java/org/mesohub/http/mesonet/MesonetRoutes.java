@@ -156,11 +156,8 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
     var hidden = new TreeSet<>(named.networks());
     named.stations().forEach(station -> hidden.add(station.network()));
     hidden.removeIf(network -> network.isEmpty() || exchange.view().shows(network));
-    hidden.forEach(
-        network ->
-            exchange
-                .notices()
-                .add(ReadCode.UNKNOWN_NETWORK.of(network, "it may need another token")));
+    hidden.forEach(network ->
+        exchange.notices().add(ReadCode.UNKNOWN_NETWORK.of(network, "it may need another token")));
     Selection visible =
         named
             .withStations(
@@ -238,11 +235,10 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
         sites ->
             exchange.then(
                 select(exchange, request, sites.all())
-                    .compose(
-                        selected ->
-                            kind == Kind.LATENCY
-                                ? requireOwn(exchange, selected)
-                                : Future.succeededFuture(selected)),
+                    .compose(selected ->
+                        kind == Kind.LATENCY
+                            ? requireOwn(exchange, selected)
+                            : Future.succeededFuture(selected)),
                 selected -> reserve(exchange, request, sites, selected)));
   }
 
@@ -251,15 +247,14 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
     return exchange
         .context()
         .asksPeers(selected.selection())
-        .map(
-            remote -> {
-              if (remote) {
-                throw new InvalidQueryException(
-                    "scope: arrival times are known only for the rows of this cluster; add scope=local");
-              }
-              exchange.overrideScope(Scope.LOCAL);
-              return selected;
-            });
+        .map(remote -> {
+          if (remote) {
+            throw new InvalidQueryException(
+                "scope: arrival times are known only for the rows of this cluster; add scope=local");
+          }
+          exchange.overrideScope(Scope.LOCAL);
+          return selected;
+        });
   }
 
   private static void reserve(

@@ -27,19 +27,15 @@ record MesonetStations(Web web, StationCache cache, Exchange exchange, MesonetRe
 
   Future<Sites> sites() {
     return listed(exchange.scope())
-        .compose(
-            known ->
-                request.isAnyAge()
-                    ? cache.plausible(exchange, known)
-                    : Future.succeededFuture(known))
-        .compose(
-            known -> {
-              requireReadable(known, request);
-              String version = known.name().text();
-              return LegacyStations.mayExist(web, exchange)
-                  ? observed(known.sites()).map(merged -> new Sites(version, merged))
-                  : Future.succeededFuture(new Sites(version, known.sites()));
-            });
+        .compose(known ->
+            request.isAnyAge() ? cache.plausible(exchange, known) : Future.succeededFuture(known))
+        .compose(known -> {
+          requireReadable(known, request);
+          String version = known.name().text();
+          return LegacyStations.mayExist(web, exchange)
+              ? observed(known.sites()).map(merged -> new Sites(version, merged))
+              : Future.succeededFuture(new Sites(version, known.sites()));
+        });
   }
 
   /**
@@ -59,19 +55,17 @@ record MesonetStations(Web web, StationCache cache, Exchange exchange, MesonetRe
             ? Future.succeededFuture()
             : cache.confirmed(exchange, Scope.LOCAL, Selection.ALL);
     return refreshed
-        .compose(
-            ready ->
-                cache.known(
-                    exchange,
-                    scope,
-                    request.listing(),
-                    known -> request.isCoveredBy(known.sites()),
-                    request::needed))
-        .compose(
-            known ->
-                request.resolvesIn(known.sites())
-                    ? Future.succeededFuture(known)
-                    : cache.confirmed(exchange, scope, Selection.ALL, request::needed));
+        .compose(ready ->
+            cache.known(
+                exchange,
+                scope,
+                request.listing(),
+                known -> request.isCoveredBy(known.sites()),
+                request::needed))
+        .compose(known ->
+            request.resolvesIn(known.sites())
+                ? Future.succeededFuture(known)
+                : cache.confirmed(exchange, scope, Selection.ALL, request::needed));
   }
 
   private Future<List<Site>> observed(List<Site> listed) {

@@ -73,13 +73,12 @@ public final class ColumnCache {
     }
     var span = new TimeRange(dataset.firstMicros(), dataset.lastMicros() + 1);
     return read(exchange.context(), networks, span)
-        .map(
-            columns -> {
-              if (exchange.missing().isEmpty()) {
-                merged.put(networks, new Merged(known.name(), columns));
-              }
-              return columns;
-            });
+        .map(columns -> {
+          if (exchange.missing().isEmpty()) {
+            merged.put(networks, new Merged(known.name(), columns));
+          }
+          return columns;
+        });
   }
 
   private VersionedMemo<List<Column>> memo(Set<String> networks) {
@@ -119,10 +118,9 @@ public final class ColumnCache {
     }
     long middle = new Day(range.firstDay().epochDay() + days / 2).startMicros();
     return read(from, networks, new TimeRange(range.fromMicros(), middle))
-        .compose(
-            early ->
-                read(from, networks, new TimeRange(middle, range.toMicros()))
-                    .map(late -> TableColumns.union(early, late)));
+        .compose(early ->
+            read(from, networks, new TimeRange(middle, range.toMicros()))
+                .map(late -> TableColumns.union(early, late)));
   }
 
   private static List<Column> columnsOf(AnswerStream result) {

@@ -30,19 +30,18 @@ public final class LegacyStations {
   public static Future<List<Site>> mergedWith(
       List<Site> listed, Exchange exchange, Query query, boolean latest) {
     return (latest ? exchange.context().latest(query) : exchange.context().query(query))
-        .compose(
-            answer -> {
-              var seen = new ObservedSites(answer.header().columns());
-              RowMemory.Share memory = exchange.memory();
-              return ResultDrain.into(
-                      answer,
-                      batch -> {
-                        seen.add(batch.rows());
-                        memory.holdBytes(SITE_BYTES * seen.size());
-                      })
-                  .andThen(done -> memory.close())
-                  .map(seen);
-            })
+        .compose(answer -> {
+          var seen = new ObservedSites(answer.header().columns());
+          RowMemory.Share memory = exchange.memory();
+          return ResultDrain.into(
+                  answer,
+                  batch -> {
+                    seen.add(batch.rows());
+                    memory.holdBytes(SITE_BYTES * seen.size());
+                  })
+              .andThen(done -> memory.close())
+              .map(seen);
+        })
         .compose(seen -> exchange.onWorker(() -> seen.mergedWith(listed)));
   }
 }

@@ -65,11 +65,10 @@ public final class MetadataCaches {
     exchange.asCatalogue();
     return stations(exchange)
         .confirmed(exchange, exchange.scope(), Selection.ALL)
-        .map(
-            known -> {
-              known.readable().requireComplete(TimeRange.ALL);
-              return known;
-            });
+        .map(known -> {
+          known.readable().requireComplete(TimeRange.ALL);
+          return known;
+        });
   }
 
   /** The datasets of a list and those remembered of the clusters that it lacks, with warnings. */
@@ -115,14 +114,13 @@ public final class MetadataCaches {
   public Future<Places> places(Exchange exchange, Selection named) {
     return stations(exchange)
         .places()
-        .recover(
-            failure ->
-                isTooLong(failure)
-                    ? exchange
-                        .local()
-                        .ownStations(keys(named, named.networks()))
-                        .compose(list -> exchange.onWorker(() -> StationCache.places(list)))
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            isTooLong(failure)
+                ? exchange
+                    .local()
+                    .ownStations(keys(named, named.networks()))
+                    .compose(list -> exchange.onWorker(() -> StationCache.places(list)))
+                : Future.failedFuture(failure));
   }
 
   private <T> Future<T> orSmaller(
@@ -130,19 +128,17 @@ public final class MetadataCaches {
       Function<StationCache, Future<T>> use,
       Supplier<Future<Set<String>>> networks) {
     return use.apply(stations(exchange))
-        .recover(
-            failure -> {
-              if (!isTooLong(failure)) {
-                return Future.failedFuture(failure);
-              }
-              return networks
-                  .get()
-                  .compose(
-                      some ->
-                          some.isEmpty()
-                              ? Future.failedFuture(failure)
-                              : use.apply(within(exchange.view(), some)));
-            });
+        .recover(failure -> {
+          if (!isTooLong(failure)) {
+            return Future.failedFuture(failure);
+          }
+          return networks
+              .get()
+              .compose(some ->
+                  some.isEmpty()
+                      ? Future.failedFuture(failure)
+                      : use.apply(within(exchange.view(), some)));
+        });
   }
 
   private static boolean isTooLong(Throwable failure) {
@@ -170,23 +166,16 @@ public final class MetadataCaches {
     return exchange
         .context()
         .countDays(TimeRange.ALL)
-        .compose(
-            days -> {
-              var spellings = new TreeSet<>(named.networks());
-              days.stream()
-                  .flatMap(day -> day.getValue().networks().stream())
-                  .filter(wanted::contains)
-                  .forEach(spellings::add);
-              return exchange
-                  .local()
-                  .networksListedAs(wanted)
-                  .map(spellings::addAll)
-                  .map(spellings);
-            })
-        .compose(
-            all ->
-                networks(
-                    exchange, keys(named, all), found -> ignoringCase(found).containsAll(wanted)));
+        .compose(days -> {
+          var spellings = new TreeSet<>(named.networks());
+          days.stream()
+              .flatMap(day -> day.getValue().networks().stream())
+              .filter(wanted::contains)
+              .forEach(spellings::add);
+          return exchange.local().networksListedAs(wanted).map(spellings::addAll).map(spellings);
+        })
+        .compose(all ->
+            networks(exchange, keys(named, all), found -> ignoringCase(found).containsAll(wanted)));
   }
 
   private static Set<String> ignoringCase(Set<String> names) {
@@ -208,21 +197,20 @@ public final class MetadataCaches {
     return exchange
         .context()
         .stations(keys(named, named.networks()))
-        .map(
-            listed -> {
-              var networks = new TreeSet<String>();
-              var ids = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-              for (StationInfo one : listed) {
-                networks.add(one.key().network());
-                if (!named.stations().isEmpty()) {
-                  one.keys().map(StationKey::station).forEach(ids::add);
-                }
-              }
-              return isResolved.test(networks)
-                      && named.stations().stream().allMatch(one -> ids.contains(one.station()))
-                  ? networks
-                  : Set.of();
-            });
+        .map(listed -> {
+          var networks = new TreeSet<String>();
+          var ids = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+          for (StationInfo one : listed) {
+            networks.add(one.key().network());
+            if (!named.stations().isEmpty()) {
+              one.keys().map(StationKey::station).forEach(ids::add);
+            }
+          }
+          return isResolved.test(networks)
+                  && named.stations().stream().allMatch(one -> ids.contains(one.station()))
+              ? networks
+              : Set.of();
+        });
   }
 
   public ColumnCache columns(Exchange exchange) {

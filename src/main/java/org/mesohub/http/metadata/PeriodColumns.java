@@ -64,15 +64,14 @@ final class PeriodColumns {
       List<Column> own = cached.get(period);
       if (own == null) {
         return read.apply(period.range())
-            .compose(
-                columns -> {
-                  all.addAll(columns);
-                  if (all.size() > COLUMNS_MAX) {
-                    return read.apply(TimeRange.ALL);
-                  }
-                  cached.put(period, LISTS.intern(columns));
-                  return collect(periods, all, read);
-                });
+            .compose(columns -> {
+              all.addAll(columns);
+              if (all.size() > COLUMNS_MAX) {
+                return read.apply(TimeRange.ALL);
+              }
+              cached.put(period, LISTS.intern(columns));
+              return collect(periods, all, read);
+            });
       }
       all.addAll(own);
     }

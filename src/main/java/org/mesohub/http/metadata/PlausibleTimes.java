@@ -47,15 +47,14 @@ final class PlausibleTimes {
     }
     return latestTimes(exchange, known, horizon)
         .compose(times -> exchange.onWorker(() -> corrected(known, horizon, times)))
-        .map(
-            fresh -> {
-              Known result =
-                  previous != null && previous.name().equals(fresh.name()) ? previous : fresh;
-              if (exchange.missing().isEmpty()) {
-                last = new Corrected(known.name(), horizon, result);
-              }
-              return result;
-            });
+        .map(fresh -> {
+          Known result =
+              previous != null && previous.name().equals(fresh.name()) ? previous : fresh;
+          if (exchange.missing().isEmpty()) {
+            last = new Corrected(known.name(), horizon, result);
+          }
+          return result;
+        });
   }
 
   private static Future<Map<StationKey, Long>> latestTimes(
@@ -79,15 +78,14 @@ final class PlausibleTimes {
     return exchange
         .context(scope)
         .latest(keys)
-        .compose(
-            result ->
-                ResultDrain.into(
-                    result,
-                    batch -> {
-                      for (int row = 0; row < batch.rows().rows(); row++) {
-                        times.put(batch.rows().stationAt(row), batch.rows().timeMicros()[row]);
-                      }
-                    }))
+        .compose(result ->
+            ResultDrain.into(
+                result,
+                batch -> {
+                  for (int row = 0; row < batch.rows().rows(); row++) {
+                    times.put(batch.rows().stationAt(row), batch.rows().timeMicros()[row]);
+                  }
+                }))
         .map(times);
   }
 

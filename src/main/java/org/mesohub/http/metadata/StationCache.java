@@ -103,11 +103,10 @@ public final class StationCache {
   /** Returns the positions of {@link #local}; reads nothing unless a station list has been put. */
   public Future<Places> places() {
     return own.version()
-        .compose(
-            version ->
-                version.lists().equals(List.of())
-                    ? Future.succeededFuture(Places.NONE)
-                    : memo(version).get(version.epoch(), this::load).map(Known::places));
+        .compose(version ->
+            version.lists().equals(List.of())
+                ? Future.succeededFuture(Places.NONE)
+                : memo(version).get(version.epoch(), this::load).map(Known::places));
   }
 
   private Future<Known> currentLocal() {
@@ -139,16 +138,14 @@ public final class StationCache {
       Predicate<Known> found,
       Function<List<Site>, Selection> needed) {
     return asksPeers(exchange, scope, selection)
-        .compose(
-            asks ->
-                asks
-                    ? merged(exchange, scope, needed)
-                    : local()
-                        .compose(
-                            known ->
-                                found.test(known)
-                                    ? Future.succeededFuture(known)
-                                    : confirmed(exchange, scope, selection, needed)));
+        .compose(asks ->
+            asks
+                ? merged(exchange, scope, needed)
+                : local()
+                    .compose(known ->
+                        found.test(known)
+                            ? Future.succeededFuture(known)
+                            : confirmed(exchange, scope, selection, needed)));
   }
 
   /**
@@ -166,14 +163,13 @@ public final class StationCache {
       return currentLocal();
     }
     return asksPeers(exchange, scope, selection)
-        .compose(
-            asks ->
-                asks
-                    ? Future.succeededFuture(true)
-                    : exchange
-                        .local()
-                        .confirmPeers(selection)
-                        .compose(confirmed -> asksPeers(exchange, scope, selection)))
+        .compose(asks ->
+            asks
+                ? Future.succeededFuture(true)
+                : exchange
+                    .local()
+                    .confirmPeers(selection)
+                    .compose(confirmed -> asksPeers(exchange, scope, selection)))
         .compose(asks -> asks ? merged(exchange, scope, needed) : currentLocal());
   }
 
@@ -196,24 +192,22 @@ public final class StationCache {
       Exchange exchange, Scope scope, Function<List<Site>, Selection> needed) {
     return (scope == Scope.ALL ? all : auto)
         .current()
-        .compose(
-            known -> {
-              ReadContext context = exchange.context(scope);
-              boolean anyDown =
-                  known.peers().stream()
-                      .anyMatch(peer -> peer.isIncomplete() || peer.copyMicros() != 0);
-              Future<List<PeerOutcome>> outcomes =
-                  anyDown
-                      ? context
-                          .meaning(needed.apply(known.sites()))
-                          .compose(meant -> outcomesFor(context, meant, known.peers()))
-                      : Future.succeededFuture(known.peers());
-              return outcomes.map(
-                  peers -> {
-                    exchange.recordListed(peers);
-                    return known;
-                  });
-            });
+        .compose(known -> {
+          ReadContext context = exchange.context(scope);
+          boolean anyDown =
+              known.peers().stream()
+                  .anyMatch(peer -> peer.isIncomplete() || peer.copyMicros() != 0);
+          Future<List<PeerOutcome>> outcomes =
+              anyDown
+                  ? context
+                      .meaning(needed.apply(known.sites()))
+                      .compose(meant -> outcomesFor(context, meant, known.peers()))
+                  : Future.succeededFuture(known.peers());
+          return outcomes.map(peers -> {
+            exchange.recordListed(peers);
+            return known;
+          });
+        });
   }
 
   /**
@@ -224,24 +218,21 @@ public final class StationCache {
       ReadContext context, Selection selection, List<PeerOutcome> all) {
     return context
         .unaffectedPeers(selection)
-        .compose(
-            skipped -> {
-              List<PeerOutcome> concerned =
-                  all.stream().filter(peer -> !skipped.contains(peer.cluster())).toList();
-              if (selection.equals(Selection.ALL)
-                  || concerned.stream()
-                      .noneMatch(
-                          peer ->
-                              peer.state() == PeerOutcome.State.UNREACHABLE
-                                  && peer.copyMicros() == 0)) {
-                return Future.succeededFuture(concerned);
-              }
-              return context
-                  .aside(Notices.acceptingFailures())
-                  .listStations(selection)
-                  .map(listed -> concerned.stream().map(peer -> copyOr(peer, listed)).toList())
-                  .otherwise(concerned);
-            });
+        .compose(skipped -> {
+          List<PeerOutcome> concerned =
+              all.stream().filter(peer -> !skipped.contains(peer.cluster())).toList();
+          if (selection.equals(Selection.ALL)
+              || concerned.stream()
+                  .noneMatch(peer ->
+                      peer.state() == PeerOutcome.State.UNREACHABLE && peer.copyMicros() == 0)) {
+            return Future.succeededFuture(concerned);
+          }
+          return context
+              .aside(Notices.acceptingFailures())
+              .listStations(selection)
+              .map(listed -> concerned.stream().map(peer -> copyOr(peer, listed)).toList())
+              .otherwise(concerned);
+        });
   }
 
   private static PeerOutcome copyOr(PeerOutcome peer, Listed<?> listed) {
@@ -271,11 +262,10 @@ public final class StationCache {
         source = stations;
         known =
             readable()
-                .compose(
-                    listed -> {
-                      charge(stations.items().size() - listed.stations().size());
-                      return vertx.executeBlocking(() -> snapshot(listed, stations), false);
-                    });
+                .compose(listed -> {
+                  charge(stations.items().size() - listed.stations().size());
+                  return vertx.executeBlocking(() -> snapshot(listed, stations), false);
+                });
       }
       return known;
     }
@@ -302,11 +292,10 @@ public final class StationCache {
   private Future<ReadableStations> readable() {
     return own.ownStations(Selection.ALL)
         .map(listed -> new ReadableStations(listed, Collections.emptySortedMap()))
-        .recover(
-            e ->
-                ApiException.isCorrupt(e)
-                    ? own.readableStations(Selection.ALL)
-                    : Future.failedFuture(e));
+        .recover(e ->
+            ApiException.isCorrupt(e)
+                ? own.readableStations(Selection.ALL)
+                : Future.failedFuture(e));
   }
 
   /**
@@ -316,12 +305,11 @@ public final class StationCache {
   private Future<Known> load() {
     Known previous = last;
     return readable()
-        .compose(
-            listed ->
-                previous != null && previous.own == listed.stations()
-                    ? Future.succeededFuture(previous)
-                    : vertx.executeBlocking(
-                        () -> snapshot(listed, Listed.own(listed.stations())), false))
+        .compose(listed ->
+            previous != null && previous.own == listed.stations()
+                ? Future.succeededFuture(previous)
+                : vertx.executeBlocking(
+                    () -> snapshot(listed, Listed.own(listed.stations())), false))
         .onSuccess(known -> last = known)
         .onFailure(e -> last = null);
   }

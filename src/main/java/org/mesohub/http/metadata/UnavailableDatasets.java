@@ -29,24 +29,20 @@ final class UnavailableDatasets {
           && (failed.contains(known.cluster()) || failed.contains(known.peer()))) {
         known.networks().stream()
             .filter(visible.or(byNetwork::containsKey))
-            .forEach(
-                network ->
-                    holders
-                        .computeIfAbsent(network, absent -> new TreeSet<>())
-                        .add(known.cluster()));
+            .forEach(network ->
+                holders.computeIfAbsent(network, absent -> new TreeSet<>()).add(known.cluster()));
       }
     }
-    holders.forEach(
-        (network, clusters) -> {
-          Dataset dataset = byNetwork.getOrDefault(network, Dataset.ofNetwork(network));
-          String warning =
-              "%s: no response from cluster %s, whose stations, variables and times are missing here. %s"
-                  .formatted(
-                      byNetwork.containsKey(network) ? "INCOMPLETE" : "UNAVAILABLE",
-                      String.join(", ", clusters),
-                      dataset.warning());
-          byNetwork.put(network, dataset.withWarning(warning.strip()));
-        });
+    holders.forEach((network, clusters) -> {
+      Dataset dataset = byNetwork.getOrDefault(network, Dataset.ofNetwork(network));
+      String warning =
+          "%s: no response from cluster %s, whose stations, variables and times are missing here. %s"
+              .formatted(
+                  byNetwork.containsKey(network) ? "INCOMPLETE" : "UNAVAILABLE",
+                  String.join(", ", clusters),
+                  dataset.warning());
+      byNetwork.put(network, dataset.withWarning(warning.strip()));
+    });
     return List.copyOf(byNetwork.values());
   }
 }

@@ -63,10 +63,8 @@ final class PageDictionary {
   /** The pattern and the remedy of each code. */
   private static JsonObject codes() {
     var table = new JsonObject();
-    Codes.ALL.forEach(
-        code ->
-            table.put(
-                code.id(), List.of(code.template().pattern(), code.template().remedy().page())));
+    Codes.ALL.forEach(code ->
+        table.put(code.id(), List.of(code.template().pattern(), code.template().remedy().page())));
     return table;
   }
 }

@@ -103,14 +103,13 @@ public final class PageRoutes {
   static Future<List<Site>> sites(Exchange exchange, Future<StationCache.Known> known) {
     return known
         .map(StationCache.Known::sites)
-        .recover(
-            failure ->
-                Completeness.header(failure).isEmpty()
-                    ? exchange
-                        .context()
-                        .stations(Selection.ALL)
-                        .map(all -> all.stream().map(StationCache::site).toList())
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            Completeness.header(failure).isEmpty()
+                ? exchange
+                    .context()
+                    .stations(Selection.ALL)
+                    .map(all -> all.stream().map(StationCache::site).toList())
+                : Future.failedFuture(failure));
   }
 
   private Future<List<Site>> sites(Exchange exchange, Selection selection) {
@@ -155,11 +154,10 @@ public final class PageRoutes {
         exchange,
         sites(exchange, Selection.ALL)
             .compose(sites -> vertx.executeBlocking(() -> search.apply(sites), false))
-            .map(
-                json ->
-                    exchange.missing().isEmpty()
-                        ? json
-                        : json.put("peers", ResponseMetadata.peers(exchange.missing()))));
+            .map(json ->
+                exchange.missing().isEmpty()
+                    ? json
+                    : json.put("peers", ResponseMetadata.peers(exchange.missing()))));
   }
 
   /** The descriptions of networks by id. */
@@ -168,15 +166,14 @@ public final class PageRoutes {
     var json = new JsonObject();
     networks
         .shownTo(exchange.view())
-        .forEach(
-            (id, about) ->
-                json.put(
-                    id,
-                    JsonObject.of("title", about.title(), "institution", about.institution())
-                        .put("contact", about.contact())
-                        .put("licence", about.licence())
-                        .put("citation", about.citation())
-                        .put("doi", about.doi())));
+        .forEach((id, about) ->
+            json.put(
+                id,
+                JsonObject.of("title", about.title(), "institution", about.institution())
+                    .put("contact", about.contact())
+                    .put("licence", about.licence())
+                    .put("citation", about.citation())
+                    .put("doi", about.doi())));
     reply(exchange, Future.succeededFuture(json));
   }
 
@@ -211,18 +208,16 @@ public final class PageRoutes {
     reply(
         exchange,
         sites(exchange, Selection.ALL)
-            .compose(
-                sites ->
-                    stored.compose(
-                        columns ->
-                            vertx.executeBlocking(
-                                () ->
-                                    JsonObject.of(
-                                        "variables",
-                                        station.isEmpty()
-                                            ? FieldVariables.list(sites, network, columns)
-                                            : FieldVariables.ofStation(sites, station, columns)),
-                                false))));
+            .compose(sites ->
+                stored.compose(columns ->
+                    vertx.executeBlocking(
+                        () ->
+                            JsonObject.of(
+                                "variables",
+                                station.isEmpty()
+                                    ? FieldVariables.list(sites, network, columns)
+                                    : FieldVariables.ofStation(sites, station, columns)),
+                        false))));
   }
 
   /** Lists the numeric columns outside the dictionary: {@code {"columns": {NAME: shown unit}}}. */
@@ -276,12 +271,10 @@ public final class PageRoutes {
             request.derived().stream().anyMatch(Derived::needsElevation) ? null : request.range(),
             () ->
                 Content.of(
-                    PreparedReads.of(
-                        () ->
-                            exchange
-                                .answerer()
-                                .table(
-                                    new Question.Table(request.query(), false, request.derived()))),
+                    PreparedReads.of(() ->
+                        exchange
+                            .answerer()
+                            .table(new Question.Table(request.query(), false, request.derived()))),
                     json));
   }
 
@@ -293,11 +286,9 @@ public final class PageRoutes {
       BodyEncoder encoder) {
     var field = new Field(request);
     return body.read(read, field::begin, batch -> field.rows(batch.rows()))
-        .compose(
-            result ->
-                vertx.executeBlocking(
-                    () -> encoder.finish(field.json(sites, ResponseMetadata.members(result))),
-                    false));
+        .compose(result ->
+            vertx.executeBlocking(
+                () -> encoder.finish(field.json(sites, ResponseMetadata.members(result))), false));
   }
 
   private void series(Exchange exchange) {

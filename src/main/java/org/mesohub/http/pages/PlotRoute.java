@@ -124,11 +124,10 @@ public final class PlotRoute {
             cache ->
                 cache
                     .local()
-                    .compose(
-                        own ->
-                            site(exchange, own.sites(), station).isPresent()
-                                ? Future.succeededFuture(own)
-                                : cache.confirmed(exchange, scope, station)));
+                    .compose(own ->
+                        site(exchange, own.sites(), station).isPresent()
+                            ? Future.succeededFuture(own)
+                            : cache.confirmed(exchange, scope, station)));
     exchange.then(
         PageRoutes.sites(exchange, known),
         sites -> {
@@ -181,11 +180,10 @@ public final class PlotRoute {
     Turns slots = exchange.guard().plots();
     return slots
         .enter(exchange.caller(), body::isOpen)
-        .compose(
-            entered ->
-                Future.<Void>succeededFuture() // turns an exception into a failed future
-                    .compose(now -> plot.get())
-                    .onComplete(drawn -> slots.leave(exchange.caller())));
+        .compose(entered ->
+            Future.<Void>succeededFuture() // turns an exception into a failed future
+                .compose(now -> plot.get())
+                .onComplete(drawn -> slots.leave(exchange.caller())));
   }
 
   /**
@@ -216,9 +214,8 @@ public final class PlotRoute {
   private static Optional<Site> site(Exchange exchange, List<Site> sites, Selection station) {
     Selection canonical = exchange.local().canonical(station);
     return sites.stream()
-        .filter(
-            site ->
-                canonical.stations().stream().anyMatch(one -> site.keys().anyMatch(one::matches)))
+        .filter(site ->
+            canonical.stations().stream().anyMatch(one -> site.keys().anyMatch(one::matches)))
         .findFirst();
   }
 

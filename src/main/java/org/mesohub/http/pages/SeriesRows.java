@@ -48,13 +48,12 @@ record SeriesRows(SeriesTable table, Corrections corrections, AnswerStream resul
                 Content.of(
                     PreparedReads.all(
                         List.of(
-                            PreparedReads.restartable(
-                                () ->
-                                    exchange
-                                        .answerer()
-                                        .table(
-                                            new Question.Table(
-                                                request.query(false), false, request.derived()))),
+                            PreparedReads.restartable(() ->
+                                exchange
+                                    .answerer()
+                                    .table(
+                                        new Question.Table(
+                                            request.query(false), false, request.derived()))),
                             PreparedReads.prepare(exchange.local(), request.query(true), false))),
                     (reads, encoder) -> {
                       RowMemory.Share memory = exchange.memory();
@@ -78,14 +77,12 @@ record SeriesRows(SeriesTable table, Corrections corrections, AnswerStream resul
               table.rows(batch.rows());
               memory.hold(table.cells());
             })
-        .compose(
-            result ->
-                body.read(reads.get(1), corrections::begin, corrections::rows)
-                    .otherwise(
-                        failure -> {
-                          body.truncate(failure);
-                          return result;
-                        })
-                    .map(read -> new SeriesRows(table, corrections, result)));
+        .compose(result ->
+            body.read(reads.get(1), corrections::begin, corrections::rows)
+                .otherwise(failure -> {
+                  body.truncate(failure);
+                  return result;
+                })
+                .map(read -> new SeriesRows(table, corrections, result)));
   }
 }

@@ -120,13 +120,10 @@ public final class StaticAssets {
     assets.keySet().stream()
         .filter(name -> name.matches(".*/(page|preview)\\.js"))
         .sorted()
-        .forEach(
-            name ->
-                modules.put(
-                    name,
-                    AssetSources.imports(name).stream()
-                        .filter(one -> !first.contains(one))
-                        .toList()));
+        .forEach(name ->
+            modules.put(
+                name,
+                AssetSources.imports(name).stream().filter(one -> !first.contains(one)).toList()));
     String preloads =
         first.stream()
             .map(name -> "<link rel=\"modulepreload\" href=\"pages/" + name + "\">")
@@ -187,14 +184,13 @@ public final class StaticAssets {
     vertx
         .executeBlocking(() -> manual.computeIfAbsent(name, StaticAssets::ofManual), false)
         .onFailure(rc::fail)
-        .onSuccess(
-            asset -> {
-              if (asset == null) {
-                rc.next();
-              } else {
-                send(rc, name.endsWith(".png") ? asset : withSite(asset), false, false);
-              }
-            });
+        .onSuccess(asset -> {
+          if (asset == null) {
+            rc.next();
+          } else {
+            send(rc, name.endsWith(".png") ? asset : withSite(asset), false, false);
+          }
+        });
   }
 
   private static @Nullable Asset ofManual(String name) {
@@ -220,20 +216,19 @@ public final class StaticAssets {
     String version = rc.pathParam("version");
     release()
         .onFailure(rc::fail)
-        .onSuccess(
-            all -> {
-              Asset asset = all.assets().get(name);
-              if (asset == null) {
-                rc.next();
-              } else {
-                boolean isPage = name.endsWith(".html");
-                send(
-                    rc,
-                    isPage ? withSite(asset) : asset,
-                    !isPage && all.version().equals(version),
-                    name.equals(EMBEDDED));
-              }
-            });
+        .onSuccess(all -> {
+          Asset asset = all.assets().get(name);
+          if (asset == null) {
+            rc.next();
+          } else {
+            boolean isPage = name.endsWith(".html");
+            send(
+                rc,
+                isPage ? withSite(asset) : asset,
+                !isPage && all.version().equals(version),
+                name.equals(EMBEDDED));
+          }
+        });
   }
 
   /** A page with the site's settings, so that its scripts need no request for them. */

@@ -52,21 +52,20 @@ record StatusPageData(Web web) {
     Future<@Nullable ClusterStatus> clusterStatus =
         cluster == null ? Future.succeededFuture() : cluster.clusterStatus().map(status -> status);
     return Future.all(exchange.local().status(), clusterStatus)
-        .map(
-            both -> {
-              NodeStatus status = both.resultAt(0);
-              @Nullable ClusterStatus members = both.resultAt(1);
-              var json = node(status).put("peers", peers(web.federation()));
-              if (exchange.caller().scope().isAll()) {
-                json.put("requests", requests());
-                json.put("lastBackupMs", exchange.local().lastBackupMicros() / 1_000);
-              }
-              return members == null || cluster == null
-                  ? json
-                  : json.put("members", array(members.members(), StatusPageData::member))
-                      .put("tolerated", cluster.health().failuresTolerated())
-                      .put("underReplicated", members.underReplicatedChunks());
-            });
+        .map(both -> {
+          NodeStatus status = both.resultAt(0);
+          @Nullable ClusterStatus members = both.resultAt(1);
+          var json = node(status).put("peers", peers(web.federation()));
+          if (exchange.caller().scope().isAll()) {
+            json.put("requests", requests());
+            json.put("lastBackupMs", exchange.local().lastBackupMicros() / 1_000);
+          }
+          return members == null || cluster == null
+              ? json
+              : json.put("members", array(members.members(), StatusPageData::member))
+                  .put("tolerated", cluster.health().failuresTolerated())
+                  .put("underReplicated", members.underReplicatedChunks());
+        });
   }
 
   /** Counts the requests for all networks, including those that some readers may not see. */
@@ -183,22 +182,21 @@ record StatusPageData(Web web) {
     // Lost chunks make the silent stations unknown, and must not hide the rest.
     Future<?> settled = silent.otherwiseEmpty();
     return Future.all(context.countDays(TimeRange.ALL), rejects, delays, warning, settled)
-        .map(
-            all -> {
-              long time = FieldRequest.latest(sites, web.clockMicros().getAsLong());
-              List<Health> named =
-                  silent.failed() ? List.of() : silent.result().stream().limit(SILENT_MAX).toList();
-              return new JsonObject()
-                  .put("time", time / 1_000_000)
-                  .put("days", days(all.resultAt(0)))
-                  .put("networks", array(reporting.networks(sites), StatusPageData::network))
-                  .put("stations", sites.stream().filter(site -> site.rows() > 0).count())
-                  .put("warning", warning.result())
-                  .put("peers", ResponseMetadata.peers(exchange.notices().reported()))
-                  .put("silentCount", silent.failed() ? null : silent.result().size())
-                  .put("silent", array(named, StatusPageData::silent))
-                  .put("rejects", array(rejects.result(), StatusPageData::reject));
-            });
+        .map(all -> {
+          long time = FieldRequest.latest(sites, web.clockMicros().getAsLong());
+          List<Health> named =
+              silent.failed() ? List.of() : silent.result().stream().limit(SILENT_MAX).toList();
+          return new JsonObject()
+              .put("time", time / 1_000_000)
+              .put("days", days(all.resultAt(0)))
+              .put("networks", array(reporting.networks(sites), StatusPageData::network))
+              .put("stations", sites.stream().filter(site -> site.rows() > 0).count())
+              .put("warning", warning.result())
+              .put("peers", ResponseMetadata.peers(exchange.notices().reported()))
+              .put("silentCount", silent.failed() ? null : silent.result().size())
+              .put("silent", array(named, StatusPageData::silent))
+              .put("rejects", array(rejects.result(), StatusPageData::reject));
+        });
   }
 
   private static JsonArray days(List<Map.Entry<Day, DayEntry>> days) {

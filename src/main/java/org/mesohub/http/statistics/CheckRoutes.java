@@ -183,16 +183,14 @@ public final class CheckRoutes {
     return exchange
         .answerer()
         .check(new Question.Check(query), done)
-        .map(
-            result -> {
-              for (String failure : result.failures()) {
-                exchange
-                    .notices()
-                    .record(
-                        List.of(new PeerOutcome("local", PeerOutcome.State.PARTIAL, 0, failure)));
-              }
-              return result;
-            });
+        .map(result -> {
+          for (String failure : result.failures()) {
+            exchange
+                .notices()
+                .record(List.of(new PeerOutcome("local", PeerOutcome.State.PARTIAL, 0, failure)));
+          }
+          return result;
+        });
   }
 
   /** Few clients read trailers, and without them an empty table looks like a pass. */

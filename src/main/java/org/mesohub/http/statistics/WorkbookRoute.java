@@ -48,23 +48,21 @@ public final class WorkbookRoute {
                 exchange
                     .answerer()
                     .workbook(question)
-                    .map(
-                        query ->
-                            new Content(
-                                new PreparedReads(List.of()),
-                                (reads, encoder) -> body(query, encoder))));
+                    .map(query ->
+                        new Content(
+                            new PreparedReads(List.of()),
+                            (reads, encoder) -> body(query, encoder))));
   }
 
   private static BodySource body(WorkbookQuery query, BodyEncoder encoder) {
     return new BodySource() {
       @Override
       public Future<@Nullable Buffer> next() {
-        return query.next(
-            bytes -> {
-              var out = new ByteBuilder(bytes.length);
-              out.append(bytes);
-              return query.hasEnded() ? encoder.finish(out) : encoder.encode(out);
-            });
+        return query.next(bytes -> {
+          var out = new ByteBuilder(bytes.length);
+          out.append(bytes);
+          return query.hasEnded() ? encoder.finish(out) : encoder.encode(out);
+        });
       }
 
       @Override

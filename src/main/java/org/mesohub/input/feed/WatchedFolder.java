@@ -103,14 +103,13 @@ public final class WatchedFolder {
   public List<Found> look() throws IOException {
     Map<Path, Found> now = new HashMap<>();
     FolderListing.of(folder, Set.of(DONE, FAILED), false, this::reportUnreadable)
-        .forEach(
-            (at, attributes) -> {
-              Path path = folder.relativize(at);
-              long changed = attributes.lastModifiedTime().to(TimeUnit.MICROSECONDS);
-              if (!FolderListing.isLeftover(at)) {
-                now.put(path, new Found(path, attributes.size(), changed));
-              }
-            });
+        .forEach((at, attributes) -> {
+          Path path = folder.relativize(at);
+          long changed = attributes.lastModifiedTime().to(TimeUnit.MICROSECONDS);
+          if (!FolderListing.isLeftover(at)) {
+            now.put(path, new Found(path, attributes.size(), changed));
+          }
+        });
     var ready = new ArrayList<>(now.values());
     ready.removeIf(file -> !file.equals(seen.get(file.path)));
     seen = now;

@@ -291,12 +291,11 @@ public final class Ingest implements AutoCloseable {
             .withLines(store::lines)
             .withRecords(store.records())
             .withWriters(network -> writers)
-            .withStored(
-                (of, column) ->
-                    columns.has(
-                        settings.networks.network(of.network()),
-                        of.station(),
-                        column.equals(Answers.ANY_COLUMN) ? null : column));
+            .withStored((of, column) ->
+                columns.has(
+                    settings.networks.network(of.network()),
+                    of.station(),
+                    column.equals(Answers.ANY_COLUMN) ? null : column));
     return answers;
   }
 

@@ -85,14 +85,13 @@ final class SpellingCheck {
           .of(network).stream()
               .filter(other -> !other.equals(network))
               .findFirst()
-              .ifPresent(
-                  other ->
-                      warnings.add(
-                          ("network '%1$s' differs from '%2$s' only by case: station lists describe"
-                                  + " both, but their rows are selected separately; to keep them"
-                                  + " together, delete these rows, add the alias %1$s: %2$s to"
-                                  + " networks.aliases, and put them again")
-                              .formatted(network, other)));
+              .ifPresent(other ->
+                  warnings.add(
+                      ("network '%1$s' differs from '%2$s' only by case: station lists describe"
+                              + " both, but their rows are selected separately; to keep them"
+                              + " together, delete these rows, add the alias %1$s: %2$s to"
+                              + " networks.aliases, and put them again")
+                          .formatted(network, other)));
     }
     return warnings;
   }
@@ -104,10 +103,9 @@ final class SpellingCheck {
         networks.stream()
             .distinct()
             .filter(network -> !rows.contains(network) && !rows.of(network).isEmpty())
-            .map(
-                network ->
-                    "network '%s' matches the rows of '%s'; select them by that spelling"
-                        .formatted(network, rows.of(network).get(0)))
+            .map(network ->
+                "network '%s' matches the rows of '%s'; select them by that spelling"
+                    .formatted(network, rows.of(network).get(0)))
             .toList();
     return with(info, Severity.NOTE, notes);
   }

@@ -58,12 +58,11 @@ final class BrokerMeters {
     boolean isConnected = connected.get() == 1;
     var summary =
         new StringJoiner(", ", (isConnected ? "subscribed" : "NOT CONNECTED") + "; messages: ", "");
-    messages.forEach(
-        (outcome, counter) -> {
-          if (outcome == Outcome.STORED || counter.count() > 0) {
-            summary.add(String.format(Locale.ROOT, "%,.0f %s", counter.count(), name(outcome)));
-          }
-        });
+    messages.forEach((outcome, counter) -> {
+      if (outcome == Outcome.STORED || counter.count() > 0) {
+        summary.add(String.format(Locale.ROOT, "%,.0f %s", counter.count(), name(outcome)));
+      }
+    });
     return Stream.of(
             summary.toString(), isConnected ? "" : connectionFailure, storeFailure, lastFault)
         .filter(line -> !line.isEmpty())

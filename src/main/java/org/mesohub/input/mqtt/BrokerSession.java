@@ -152,14 +152,12 @@ final class BrokerSession {
     services
         .store()
         .read(topicsName)
-        .compose(
-            topics ->
-                client == opened ? inbox.open(topics.length > 0) : Future.failedFuture("closed"))
-        .compose(
-            ready ->
-                client == opened
-                    ? opened.connect(broker.address().port(), broker.address().host())
-                    : Future.failedFuture("closed"))
+        .compose(topics ->
+            client == opened ? inbox.open(topics.length > 0) : Future.failedFuture("closed"))
+        .compose(ready ->
+            client == opened
+                ? opened.connect(broker.address().port(), broker.address().host())
+                : Future.failedFuture("closed"))
         .compose(accepted -> subscribe(opened).map(accepted))
         .timeout(CONNECT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
         .onComplete(
@@ -235,16 +233,14 @@ final class BrokerSession {
     return services
         .store()
         .read(topicsName)
-        .compose(
-            stored -> {
-              List<String> stale =
-                  new String(stored, UTF_8).lines().filter(one -> !filters.contains(one)).toList();
-              Future<?> sent =
-                  stale.isEmpty() ? Future.succeededFuture() : opened.unsubscribe(stale);
-              return Arrays.equals(stored, current)
-                  ? Future.<Void>succeededFuture()
-                  : sent.compose(done -> services.store().write(topicsName, current));
-            })
+        .compose(stored -> {
+          List<String> stale =
+              new String(stored, UTF_8).lines().filter(one -> !filters.contains(one)).toList();
+          Future<?> sent = stale.isEmpty() ? Future.succeededFuture() : opened.unsubscribe(stale);
+          return Arrays.equals(stored, current)
+              ? Future.<Void>succeededFuture()
+              : sent.compose(done -> services.store().write(topicsName, current));
+        })
         .otherwiseEmpty();
   }
 

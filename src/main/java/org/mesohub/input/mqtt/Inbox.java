@@ -197,11 +197,10 @@ final class Inbox {
       if (!isAbandoned && arrivals.hasForgotten()) {
         isForgetting = true;
         writeForgotten()
-            .onComplete(
-                done -> {
-                  isForgetting = false;
-                  next();
-                });
+            .onComplete(done -> {
+              isForgetting = false;
+              next();
+            });
       }
       return;
     }

@@ -73,12 +73,11 @@ final class MessageDecoder {
 
   private static List<Wanted> wanted(Map<String, String> stations) {
     List<Wanted> wanted = new ArrayList<>();
-    stations.forEach(
-        (ids, storedAs) -> {
-          String pattern =
-              Stream.of(ids.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
-          wanted.add(new Wanted(Pattern.compile(pattern), storedAs));
-        });
+    stations.forEach((ids, storedAs) -> {
+      String pattern =
+          Stream.of(ids.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
+      wanted.add(new Wanted(Pattern.compile(pattern), storedAs));
+    });
     return wanted;
   }
 
@@ -186,11 +185,10 @@ final class MessageDecoder {
 
   /** Looks for a station's series under the id that the subscription gives it. */
   private Answers byStoredId(Route route) {
-    return answers.withStored(
-        (sent, column) -> {
-          String id = sent.station().isEmpty() ? null : storedId(route.stations(), sent.station());
-          return answers.isStored(sent.network(), id == null ? sent.station() : id, column);
-        });
+    return answers.withStored((sent, column) -> {
+      String id = sent.station().isEmpty() ? null : storedId(route.stations(), sent.station());
+      return answers.isStored(sent.network(), id == null ? sent.station() : id, column);
+    });
   }
 
   private static Map<String, String> formFields(String form) {

@@ -49,30 +49,28 @@ record MessageWriter(NodeApi api, String url) {
   private Future<?> write(Subscription subscription, List<Decoded> messages) {
     return put(subscription, messages)
         .map(outcome -> outcome.rejected() == 0 ? "" : "a row was rejected; see mesohub rejects")
-        .transform(
-            result -> {
-              if (result.succeeded() && result.result().isEmpty()) {
-                return Future.succeededFuture();
-              }
-              if (result.failed()
-                  && !(result.cause() instanceof ApiException e
-                      && PERMANENT.contains(e.reason()))) {
-                return Future.failedFuture(result.cause());
-              }
-              if (messages.size() == 1) {
-                messages
-                    .get(0)
-                    .fail(
-                        result.succeeded()
-                            ? result.result()
-                            : String.valueOf(result.cause().getMessage()));
-                return Future.succeededFuture();
-              }
-              int half = messages.size() / 2;
-              return write(subscription, messages.subList(0, half))
-                  .compose(done -> write(subscription, messages.subList(half, messages.size())))
-                  .mapEmpty();
-            });
+        .transform(result -> {
+          if (result.succeeded() && result.result().isEmpty()) {
+            return Future.succeededFuture();
+          }
+          if (result.failed()
+              && !(result.cause() instanceof ApiException e && PERMANENT.contains(e.reason()))) {
+            return Future.failedFuture(result.cause());
+          }
+          if (messages.size() == 1) {
+            messages
+                .get(0)
+                .fail(
+                    result.succeeded()
+                        ? result.result()
+                        : String.valueOf(result.cause().getMessage()));
+            return Future.succeededFuture();
+          }
+          int half = messages.size() / 2;
+          return write(subscription, messages.subList(0, half))
+              .compose(done -> write(subscription, messages.subList(half, messages.size())))
+              .mapEmpty();
+        });
   }
 
   private Future<PutOutcome> put(Subscription subscription, List<Decoded> messages) {
@@ -90,17 +88,16 @@ record MessageWriter(NodeApi api, String url) {
             .keepsDeletions(true)
             .meanings(tracker.finish(messages.get(0).version, Set.of(network)))
             .build();
-    return Futures.attempt(
-        () -> {
-          PutSession put = api.calledBy(caller).put(options);
-          Future<Void> sent = Future.succeededFuture();
-          for (Decoded message : messages) {
-            for (ObservationBatch rows : message.rows) {
-              sent = sent.compose(previous -> put.batch(rows));
-            }
-          }
-          return sent.compose(all -> put.finish()).onFailure(failure -> put.cancel());
-        });
+    return Futures.attempt(() -> {
+      PutSession put = api.calledBy(caller).put(options);
+      Future<Void> sent = Future.succeededFuture();
+      for (Decoded message : messages) {
+        for (ObservationBatch rows : message.rows) {
+          sent = sent.compose(previous -> put.batch(rows));
+        }
+      }
+      return sent.compose(all -> put.finish()).onFailure(failure -> put.cancel());
+    });
   }
 
   private String source(Subscription subscription) {

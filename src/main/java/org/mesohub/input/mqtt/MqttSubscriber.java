@@ -107,11 +107,10 @@ public final class MqttSubscriber extends VerticleBase {
     sessions.values().removeAll(outdated);
     outdated.forEach(BrokerSession::drain);
     return Future.join(outdated.stream().map(session -> retire(session, DRAIN_POLLS_MAX)).toList())
-        .map(
-            closed -> {
-              open(brokers, outdated);
-              return null;
-            });
+        .map(closed -> {
+          open(brokers, outdated);
+          return null;
+        });
   }
 
   /** Closes a session after it has stored what it holds, if that takes little time. */

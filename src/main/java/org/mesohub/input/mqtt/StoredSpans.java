@@ -55,34 +55,29 @@ final class StoredSpans {
   Future<Void> load(TimeRange unrecorded) {
     return store
         .read(name + "/recent")
-        .compose(
-            changes -> {
-              decode(changes, recent);
-              decode(changes, all);
-              return store.read(name);
-            })
-        .compose(
-            stored -> {
-              decode(stored, all);
-              all.putIfAbsent(ANY, unrecorded);
-              return stored.length == 0 ? write(name, all) : Future.succeededFuture();
-            });
+        .compose(changes -> {
+          decode(changes, recent);
+          decode(changes, all);
+          return store.read(name);
+        })
+        .compose(stored -> {
+          decode(stored, all);
+          all.putIfAbsent(ANY, unrecorded);
+          return stored.length == 0 ? write(name, all) : Future.succeededFuture();
+        });
   }
 
   /** Removes the spans of all other sessions. One that resumes takes earlier times for stored. */
   static Future<?> retainOnly(SessionStore store, List<String> prefixes) {
     return store
         .names(BrokerSession.PREFIX)
-        .compose(
-            names ->
-                Future.join(
-                    names.stream()
-                        .filter(
-                            name ->
-                                name.contains(SUFFIX)
-                                    && prefixes.stream().noneMatch(name::startsWith))
-                        .map(name -> store.write(name, new byte[0]))
-                        .toList()));
+        .compose(names ->
+            Future.join(
+                names.stream()
+                    .filter(name ->
+                        name.contains(SUFFIX) && prefixes.stream().noneMatch(name::startsWith))
+                    .map(name -> store.write(name, new byte[0]))
+                    .toList()));
   }
 
   /** Removes the rows of retained messages that were stored, or occur earlier in this list. */
@@ -102,12 +97,11 @@ final class StoredSpans {
   private static void removeReplays(Decoded one, Map<Long, TimeRange> spans) {
     boolean wasAhead =
         one.rows.stream().anyMatch(row -> isEnd(spans.get(~key(one, row, 0)), row.timeMicros()[0]));
-    one.rows.removeIf(
-        row -> {
-          long key = key(one, row, 0);
-          return Stream.of(spans.get(ANY), spans.get(key), wasAhead ? spans.get(~key) : null)
-              .anyMatch(span -> span != null && span.contains(row.timeMicros()[0]));
-        });
+    one.rows.removeIf(row -> {
+      long key = key(one, row, 0);
+      return Stream.of(spans.get(ANY), spans.get(key), wasAhead ? spans.get(~key) : null)
+          .anyMatch(span -> span != null && span.contains(row.timeMicros()[0]));
+    });
   }
 
   private static boolean isEnd(@Nullable TimeRange span, long time) {
@@ -143,11 +137,10 @@ final class StoredSpans {
   private Future<Void> write(String register, Map<Long, TimeRange> spans) {
     return store
         .write(register, encode(spans))
-        .onFailure(
-            e ->
-                log.similar(
-                    Level.WARN,
-                    "retained messages may be stored again after a restart: " + e.getMessage()))
+        .onFailure(e ->
+            log.similar(
+                Level.WARN,
+                "retained messages may be stored again after a restart: " + e.getMessage()))
         .otherwiseEmpty();
   }
 

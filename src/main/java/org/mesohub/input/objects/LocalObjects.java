@@ -64,8 +64,7 @@ public final class LocalObjects implements ObjectApi {
         parts,
         index,
         parts.catalogue()::linearizable,
-        new AsyncSemaphore(
-            Math.clamp(heapBytesMax / HEAP_BYTES_PER_BLOCK, BLOCKS_MIN, BLOCKS_MAX)),
+        new AsyncSemaphore(Math.clamp(heapBytesMax / HEAP_BYTES_PER_BLOCK, BLOCKS_MIN, BLOCKS_MAX)),
         new Shares(heapBytesMax / HEAP_BYTES_PER_BLOCK_AHEAD),
         new ActiveUploads(
             (int)
@@ -112,23 +111,21 @@ public final class LocalObjects implements ObjectApi {
     return parts
         .catalogue()
         .linearizable()
-        .compose(
-            state -> {
-              Optional<String> shortage = parts.space().shortage();
-              if (shortage.isPresent()) {
-                throw ApiException.overloaded(shortage.get());
-              }
-              uploads.enter(name, wanted.caller());
-              return parts
-                  .vertx()
-                  .executeBlocking(() -> open(wanted, name), false)
-                  .map(
-                      upload -> {
-                        uploads.opened(name, upload);
-                        return upload;
-                      })
-                  .onFailure(failure -> uploads.leave(name));
-            });
+        .compose(state -> {
+          Optional<String> shortage = parts.space().shortage();
+          if (shortage.isPresent()) {
+            throw ApiException.overloaded(shortage.get());
+          }
+          uploads.enter(name, wanted.caller());
+          return parts
+              .vertx()
+              .executeBlocking(() -> open(wanted, name), false)
+              .map(upload -> {
+                uploads.opened(name, upload);
+                return upload;
+              })
+              .onFailure(failure -> uploads.leave(name));
+        });
   }
 
   private Upload open(Wanted wanted, ChunkId name) {
@@ -194,79 +191,74 @@ public final class LocalObjects implements ObjectApi {
       throw invalid(
           "from, to: expected a byte range [from, to); to = 0 means the end of the object");
     }
-    return pinned(
-        (state, pin) -> {
-          StoredObject object = directory.get(state, id);
-          long size = object.content().size();
-          long end = to == 0 ? size : Math.min(to, size);
-          return new ObjectReadStream(parts, ahead, object, pin, Math.min(from, end), end);
-        });
+    return pinned((state, pin) -> {
+      StoredObject object = directory.get(state, id);
+      long size = object.content().size();
+      long end = to == 0 ? size : Math.min(to, size);
+      return new ObjectReadStream(parts, ahead, object, pin, Math.min(from, end), end);
+    });
   }
 
   /** Runs {@code read} on a pinned state; it or its result closes the pin. */
   private <T> Future<T> pinned(BiFunction<CatalogueState, Pins.Pin, T> read) {
     return freshness
         .get()
-        .compose(
-            fresh ->
-                parts
-                    .vertx()
-                    .executeBlocking(
-                        () ->
-                            parts
-                                .pins()
-                                .pin(parts.catalogue()::state)
-                                .handTo(pinned -> read.apply(pinned.state(), pinned.pin())),
-                        false));
+        .compose(fresh ->
+            parts
+                .vertx()
+                .executeBlocking(
+                    () ->
+                        parts
+                            .pins()
+                            .pin(parts.catalogue()::state)
+                            .handTo(pinned -> read.apply(pinned.state(), pinned.pin())),
+                    false));
   }
 
   @Override
   public Future<Item> stat(String id) {
-    return pinned(
-        (state, pin) -> {
-          Item item = Item.of(directory.get(state, id));
-          pin.close();
-          return item;
-        });
+    return pinned((state, pin) -> {
+      Item item = Item.of(directory.get(state, id));
+      pin.close();
+      return item;
+    });
   }
 
   @Override
   public Future<Blocks> blocks(String id, @Nullable ChunkId hash, long first, long end) {
-    return pinned(
-        (state, pin) -> {
-          StoredObject object = directory.get(state, id);
-          if (hash != null && !hash.equals(object.hash())) {
-            throw new ApiException(
-                Reason.NOT_FOUND, "object " + id + " does not match the requested hash");
-          }
-          return new BlockProofStream(parts, ahead, object, pin, first, end);
-        });
+    return pinned((state, pin) -> {
+      StoredObject object = directory.get(state, id);
+      if (hash != null && !hash.equals(object.hash())) {
+        throw new ApiException(
+            Reason.NOT_FOUND, "object " + id + " does not match the requested hash");
+      }
+      return new BlockProofStream(parts, ahead, object, pin, first, end);
+    });
   }
 
   @Override
   public Future<Listing> list(Filter filter) {
-    return pinned(
-        (state, pin) -> {
-          ObjectDirectory.Walk walk = directory.new Walk(state, filter);
-          return new Listing() {
-            @Override
-            public Future<@Nullable List<Item>> next() {
-              return parts
-                  .vertx()
-                  .executeBlocking(
-                      () -> {
-                        List<StoredObject> some = walk.next();
-                        return some == null ? null : some.stream().map(Item::of).toList();
-                      },
-                      false);
-            }
+    return pinned((state, pin) -> {
+      ObjectDirectory.Walk walk = directory.new Walk(state, filter);
+      return new Listing() {
+        @Override
+        public Future<@Nullable List<Item>> next() {
+          return parts
+              .vertx()
+              .executeBlocking(
+                  () -> {
+                    List<StoredObject> some = walk.next();
+                    return some == null ? null : some.stream().map(Item::of).toList();
+                  },
+                  false);
+        }
 
-            @Override
-            public void close() {
-              pin.close();
-            }
-          };
-        });
+        @Override
+        public void close() {
+          pin.close();
+        }
+      };
+    });
   }
 
   @Override
@@ -279,10 +271,9 @@ public final class LocalObjects implements ObjectApi {
 
   private Item deleted(String id) {
     return Optimistic.retry(Optimistic.ATTEMPTS_MAX, attempt -> tryDelete(id))
-        .orElseThrow(
-            () ->
-                ApiException.overloaded(
-                    "repeated write conflicts on the object index; nothing was deleted, try again"));
+        .orElseThrow(() ->
+            ApiException.overloaded(
+                "repeated write conflicts on the object index; nothing was deleted, try again"));
   }
 
   /** Null on a conflict. */

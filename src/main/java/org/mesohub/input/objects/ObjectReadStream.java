@@ -74,15 +74,14 @@ final class ObjectReadStream implements Reading {
       return Future.succeededFuture(null);
     }
     return fetch()
-        .compose(
-            more -> {
-              given++;
-              Future<byte[]> next = coming.remove();
-              if (!coming.isEmpty()) {
-                ahead.give(this, 1);
-              }
-              return next.map(block -> cut(block, start));
-            });
+        .compose(more -> {
+          given++;
+          Future<byte[]> next = coming.remove();
+          if (!coming.isEmpty()) {
+            ahead.give(this, 1);
+          }
+          return next.map(block -> cut(block, start));
+        });
   }
 
   /** The part of a block that is asked for. */
@@ -104,12 +103,11 @@ final class ObjectReadStream implements Reading {
             .vertx()
             .executeBlocking(
                 () -> ObjectBlocks.from(object.content(), fetched, parts.pages()::page), false)
-            .compose(
-                found -> {
-                  ids = found;
-                  idsFrom = fetched;
-                  return fetch();
-                });
+            .compose(found -> {
+              ids = found;
+              idsFrom = fetched;
+              return fetch();
+            });
       }
       if (!coming.isEmpty() && !ahead.tryTake(this, 1)) {
         return Future.succeededFuture();

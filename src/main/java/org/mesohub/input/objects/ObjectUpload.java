@@ -190,16 +190,15 @@ final class ObjectUpload implements Upload {
     welcome = next;
     placed = false;
     room.acquire(1)
-        .compose(
-            permit -> {
-              placed = true;
-              greet();
-              return parts
-                  .vertx()
-                  .executeBlocking(() -> ChunkId.of(whole), false)
-                  .compose(id -> store(slot, id, whole))
-                  .onComplete(done -> permit.release());
-            })
+        .compose(permit -> {
+          placed = true;
+          greet();
+          return parts
+              .vertx()
+              .executeBlocking(() -> ChunkId.of(whole), false)
+              .compose(id -> store(slot, id, whole))
+              .onComplete(done -> permit.release());
+        })
         .onComplete(
             stored -> {
               onTheWay--;
@@ -353,23 +352,21 @@ final class ObjectUpload implements Upload {
     }
     over = true;
     return still()
-        .compose(
-            quiet -> {
-              if (failure != null) {
-                return Future.failedFuture(failure);
-              }
-              List<Block> last = take();
-              working = true;
-              return parts
-                  .vertx()
-                  .executeBlocking(() -> record.commit(like, last, size, hash), false)
-                  .onComplete(
-                      done -> {
-                        working = false;
-                        release(last, done.cause());
-                        go();
-                      });
-            });
+        .compose(quiet -> {
+          if (failure != null) {
+            return Future.failedFuture(failure);
+          }
+          List<Block> last = take();
+          working = true;
+          return parts
+              .vertx()
+              .executeBlocking(() -> record.commit(like, last, size, hash), false)
+              .onComplete(done -> {
+                working = false;
+                release(last, done.cause());
+                go();
+              });
+        });
   }
 
   @Override

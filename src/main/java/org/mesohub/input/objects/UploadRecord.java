@@ -226,13 +226,12 @@ final class UploadRecord {
         parts.catalogue().state().objects().uploads().values().stream()
             .mapToLong(StoredObjects.Upload::renewedMicros)
             .min();
-    oldest.ifPresent(
-        renewed ->
-            parts
-                .catalogue()
-                .propose(
-                    Entry.newBuilder()
-                        .setEndUploads(EndUploads.newBuilder().setBeforeUs(renewed + 1))));
+    oldest.ifPresent(renewed ->
+        parts
+            .catalogue()
+            .propose(
+                Entry.newBuilder()
+                    .setEndUploads(EndUploads.newBuilder().setBeforeUs(renewed + 1))));
     return oldest.isPresent();
   }
 

@@ -15,22 +15,20 @@ record ConsoleExchange(HttpServerRequest request) {
     var body = new StringBuilder();
     Promise<Boolean> fits = Promise.promise();
     request.exceptionHandler(fits::tryFail).endHandler(end -> fits.tryComplete(true));
-    request.handler(
-        bytes -> {
-          if (body.length() + bytes.length() > ConsoleConnection.REQUEST_BYTES_MAX) {
-            fits.tryComplete(false);
-          } else {
-            body.append(bytes.toString(StandardCharsets.ISO_8859_1));
-          }
-        });
+    request.handler(bytes -> {
+      if (body.length() + bytes.length() > ConsoleConnection.REQUEST_BYTES_MAX) {
+        fits.tryComplete(false);
+      } else {
+        body.append(bytes.toString(StandardCharsets.ISO_8859_1));
+      }
+    });
     var hops = request.headers().getAll("x-forwarded-for");
     return fits.future()
         .timeout(ConsoleConnection.REQUEST_MS_MAX, TimeUnit.MILLISECONDS)
-        .compose(
-            whole ->
-                whole
-                    ? handler.apply(ConsoleRequest.of(request.uri(), body.toString(), hops))
-                    : Future.succeededFuture(ConsoleConnection.TOO_LONG))
+        .compose(whole ->
+            whole
+                ? handler.apply(ConsoleRequest.of(request.uri(), body.toString(), hops))
+                : Future.succeededFuture(ConsoleConnection.TOO_LONG))
         .otherwise(ConsoleConnection.TOO_LATE);
   }
 

@@ -22,9 +22,8 @@ final class ConsoleKeys {
   ConsoleKeys(List<SenderSettings.Console> consoles, Map<String, String> aliases) {
     this.known =
         consoles.stream()
-            .map(
-                console ->
-                    new Known(resolved(console.station(), aliases), Sha256.of(console.key())))
+            .map(console ->
+                new Known(resolved(console.station(), aliases), Sha256.of(console.key())))
             .toList();
   }
 

@@ -217,11 +217,10 @@ public final class ConsoleListener extends VerticleBase {
     String address = principals.address(connection, request.forwardedFor());
     return Future.succeededFuture()
         .compose(start -> authenticate(request, address, writers))
-        .otherwise(
-            failure -> {
-              Refusal refusal = Refusal.of(failure);
-              return Reply.of(request.protocol().label(), refusal.httpStatus(), refusal.text());
-            });
+        .otherwise(failure -> {
+          Refusal refusal = Refusal.of(failure);
+          return Reply.of(request.protocol().label(), refusal.httpStatus(), refusal.text());
+        });
   }
 
   private Future<Reply> authenticate(

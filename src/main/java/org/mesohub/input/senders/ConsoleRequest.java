@@ -101,10 +101,8 @@ record ConsoleRequest(
   private static String decoded(String text) {
     return ESCAPE
         .matcher(text)
-        .replaceAll(
-            escape ->
-                Matcher.quoteReplacement(
-                    Character.toString(HexFormat.fromHexDigits(escape.group(1)))));
+        .replaceAll(escape ->
+            Matcher.quoteReplacement(Character.toString(HexFormat.fromHexDigits(escape.group(1)))));
   }
 
   /** The fields, but for those in which a misconfigured console repeats its key. */

@@ -136,11 +136,10 @@ final class BackedUpSettings {
     var used = new HashSet<>(NameRegisters.former(other.registers()).values());
     other.days().values().forEach(day -> used.addAll(day.networks()));
     NameRegisters.former(renamed.registers())
-        .forEach(
-            (former, current) -> {
-              if (used.contains(former)) {
-                throw ApiException.invalid(message.formatted(former, current));
-              }
-            });
+        .forEach((former, current) -> {
+          if (used.contains(former)) {
+            throw ApiException.invalid(message.formatted(former, current));
+          }
+        });
   }
 }

@@ -171,12 +171,11 @@ final class BackupSnapshot implements Backups.Copy {
         ? Future.succeededFuture(made)
         : store
             .get(id)
-            .recover(
-                e ->
-                    Future.failedFuture(
-                        StoreException.isDamage(e)
-                            ? new ApiException(Reason.CORRUPT, e.getMessage() + SKIP_HINT, e)
-                            : e));
+            .recover(e ->
+                Future.failedFuture(
+                    StoreException.isDamage(e)
+                        ? new ApiException(Reason.CORRUPT, e.getMessage() + SKIP_HINT, e)
+                        : e));
   }
 
   private byte[] counted(byte[] chunk) {

@@ -135,24 +135,23 @@ public final class LocalBackups implements Backups {
     return parts
         .pins
         .pin(parts.catalogue::state)
-        .handTo(
-            pinned ->
-                new BackupSnapshot(
-                    pinned.state(),
-                    damage.isEmpty()
-                        ? null
-                        : DropPlan.of(pinned.state(), parts.chunks, damage, damage.ids()),
-                    parts.chunks,
-                    parts.store,
-                    BackedUpSettings.of(pinned.state().registers(), service, withSecrets),
-                    rejects(skipDamage),
-                    new BackupSnapshot.Observer(
-                        givenBytes::add,
-                        this::recordBackup,
-                        () -> {
-                          pinned.pin().close();
-                          copies.decrementAndGet();
-                        })));
+        .handTo(pinned ->
+            new BackupSnapshot(
+                pinned.state(),
+                damage.isEmpty()
+                    ? null
+                    : DropPlan.of(pinned.state(), parts.chunks, damage, damage.ids()),
+                parts.chunks,
+                parts.store,
+                BackedUpSettings.of(pinned.state().registers(), service, withSecrets),
+                rejects(skipDamage),
+                new BackupSnapshot.Observer(
+                    givenBytes::add,
+                    this::recordBackup,
+                    () -> {
+                      pinned.pin().close();
+                      copies.decrementAndGet();
+                    })));
   }
 
   private RejectPages rejects(boolean skipDamage) {

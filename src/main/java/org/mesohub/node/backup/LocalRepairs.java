@@ -29,24 +29,24 @@ public record LocalRepairs(Vertx vertx, Repairer repairer, Upkeep upkeep) implem
 
   @Override
   public Future<Void> refill(List<Blob> chunks) {
-    return run(() -> {
-          repairer.refill(chunks);
-          return chunks;
-        })
+    return run(
+            () -> {
+              repairer.refill(chunks);
+              return chunks;
+            })
         .mapEmpty();
   }
 
   /** Collects the corrupt chunks at once, or the next scrub would report them again. */
   @Override
   public Future<Dropped> drop(Set<ChunkId> ids, boolean dryRun) {
-    return run(
-        () -> {
-          Dropped dropped = repairer.drop(ids, dryRun);
-          if (!dryRun) {
-            upkeep.afterRepair().completeOnTimeout(null, COLLECT_WAIT_S, TimeUnit.SECONDS).join();
-          }
-          return dropped;
-        });
+    return run(() -> {
+      Dropped dropped = repairer.drop(ids, dryRun);
+      if (!dryRun) {
+        upkeep.afterRepair().completeOnTimeout(null, COLLECT_WAIT_S, TimeUnit.SECONDS).join();
+      }
+      return dropped;
+    });
   }
 
   <T> Future<T> run(Supplier<T> work) {

@@ -250,26 +250,24 @@ final class LocalRestore implements Backups.Restore {
     return parts
         .vertx()
         .executeBlocking(() -> epochWithAll(inventory), false)
-        .compose(
-            epoch ->
-                Future.fromCompletionStage(
-                    parts.committer().exclusively(() -> propose(state, epoch)),
-                    parts.vertx().getOrCreateContext()))
-        .compose(
-            outcome -> {
-              Applied applied = outcome.applied;
-              if (applied.hasDone()) {
-                return Future.succeededFuture(restored(outcome.state, inventory));
-              }
-              if (applied.hasConflict() && attempt < Optimistic.ATTEMPTS_MAX) {
-                return replace(state, inventory, attempt + 1);
-              }
-              return Future.failedFuture(
-                  applied.hasConflict()
-                      ? ApiException.unavailable(
-                          applied.getConflict().getWhat() + "; nothing was changed, try again")
-                      : ApiException.invalid(applied.getRefused().getMessage()));
-            });
+        .compose(epoch ->
+            Future.fromCompletionStage(
+                parts.committer().exclusively(() -> propose(state, epoch)),
+                parts.vertx().getOrCreateContext()))
+        .compose(outcome -> {
+          Applied applied = outcome.applied;
+          if (applied.hasDone()) {
+            return Future.succeededFuture(restored(outcome.state, inventory));
+          }
+          if (applied.hasConflict() && attempt < Optimistic.ATTEMPTS_MAX) {
+            return replace(state, inventory, attempt + 1);
+          }
+          return Future.failedFuture(
+              applied.hasConflict()
+                  ? ApiException.unavailable(
+                      applied.getConflict().getWhat() + "; nothing was changed, try again")
+                  : ApiException.invalid(applied.getRefused().getMessage()));
+        });
   }
 
   /** Number of condemnations as of a state in which everything was stored and stayed so. */
@@ -344,14 +342,13 @@ final class LocalRestore implements Backups.Restore {
         .registers()
         .only(BackupSnapshot.OF_ROWS)
         .byName()
-        .forEach(
-            (name, value) -> {
-              Registers.Value before = here.get(name);
-              if (before == null || !before.bytes().equals(value.bytes())) {
-                long basis = before == null ? 0 : before.version();
-                notes.add(Registers.entry(name, basis, value.bytes()));
-              }
-            });
+        .forEach((name, value) -> {
+          Registers.Value before = here.get(name);
+          if (before == null || !before.bytes().equals(value.bytes())) {
+            long basis = before == null ? 0 : before.version();
+            notes.add(Registers.entry(name, basis, value.bytes()));
+          }
+        });
     return notes;
   }
 

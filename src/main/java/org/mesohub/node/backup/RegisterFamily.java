@@ -23,12 +23,11 @@ record RegisterFamily<T extends Message>(String prefix, Parser<T> parser, Backup
   /** The values among some registers, by the part of the name that follows the prefix. */
   SortedMap<String, T> in(Map<String, ByteString> registers) {
     var values = new TreeMap<String, T>();
-    registers.forEach(
-        (name, bytes) -> {
-          if (name.startsWith(prefix)) {
-            values.put(name.substring(prefix.length()), parse(name, bytes));
-          }
-        });
+    registers.forEach((name, bytes) -> {
+      if (name.startsWith(prefix)) {
+        values.put(name.substring(prefix.length()), parse(name, bytes));
+      }
+    });
     return values;
   }
 
@@ -43,15 +42,14 @@ record RegisterFamily<T extends Message>(String prefix, Parser<T> parser, Backup
   /** Replaces each value among some registers; null removes it. */
   void replaceIn(Map<String, ByteString> registers, Function<T, @Nullable T> change) {
     in(registers)
-        .forEach(
-            (name, value) -> {
-              T next = change.apply(value);
-              if (next == null) {
-                registers.remove(prefix + name);
-              } else if (!next.equals(value)) {
-                registers.put(prefix + name, next.toByteString());
-              }
-            });
+        .forEach((name, value) -> {
+          T next = change.apply(value);
+          if (next == null) {
+            registers.remove(prefix + name);
+          } else if (!next.equals(value)) {
+            registers.put(prefix + name, next.toByteString());
+          }
+        });
   }
 
   /** Removes the plain secrets from some registers, and returns a line that names them, if any. */

@@ -132,15 +132,14 @@ final class RejectPages {
   private static List<Rejected> rows(ChunkId id, byte[] page) {
     try (var in = new GZIPInputStream(new ByteArrayInputStream(page))) {
       return RejectsResponse.parseFrom(in.readNBytes(2 * BYTES_FULL)).getRejectsList().stream()
-          .map(
-              row ->
-                  new Rejected(
-                      row.getPutId(),
-                      row.getSource(),
-                      row.getLine(),
-                      row.getReason(),
-                      row.getText(),
-                      row.getTimeUs()))
+          .map(row ->
+              new Rejected(
+                  row.getPutId(),
+                  row.getSource(),
+                  row.getLine(),
+                  row.getReason(),
+                  row.getText(),
+                  row.getTimeUs()))
           .toList();
     } catch (IOException e) {
       throw ApiException.invalid(

@@ -73,9 +73,8 @@ final class RestoredSettings {
       BackedUpSettings.PARTNERS.replaceIn(added, RestoredSettings::paused);
       if (!known.getKnowsDisclosures()) {
         StoredDisclosures.offered(backup, true)
-            .forEach(
-                network ->
-                    added.put(StoredDisclosures.PENDING + network, ByteString.copyFromUtf8("1")));
+            .forEach(network ->
+                added.put(StoredDisclosures.PENDING + network, ByteString.copyFromUtf8("1")));
       }
     } else {
       leaveAccessOut();
@@ -160,13 +159,12 @@ final class RestoredSettings {
       Settings.Kind<T> active, Settings.Kind<T> paused, Predicate<T> chosen) {
     RegisterFamily.of(active)
         .in(added)
-        .forEach(
-            (name, value) -> {
-              if (chosen.test(value)) {
-                added.remove(active.register(name));
-                added.put(paused.register(name), value.toByteString());
-              }
-            });
+        .forEach((name, value) -> {
+          if (chosen.test(value)) {
+            added.remove(active.register(name));
+            added.put(paused.register(name), value.toByteString());
+          }
+        });
   }
 
   private static PartnerSetting paused(PartnerSetting partner) {
@@ -188,13 +186,11 @@ final class RestoredSettings {
     }
     BackedUpSettings.PARTNERS
         .in(added)
-        .forEach(
-            (name, partner) -> {
-              if (partner.hasLink()
-                  || partner.getSharesCount() + partner.getPausedSharesCount() > 0) {
-                missing.add("the link to " + name + " and its shares");
-              }
-            });
+        .forEach((name, partner) -> {
+          if (partner.hasLink() || partner.getSharesCount() + partner.getPausedSharesCount() > 0) {
+            missing.add("the link to " + name + " and its shares");
+          }
+        });
     BackedUpSettings.PARTNERS.replaceIn(
         added, partner -> PartnerSetting.newBuilder().setCluster(partner.getCluster()).build());
   }
@@ -209,12 +205,11 @@ final class RestoredSettings {
     var names = new LinkedHashSet<String>();
     TOKENS
         .in(added)
-        .forEach(
-            (id, token) -> {
-              if (has(token, Right.ADMIN)) {
-                names.add(StoredAccess.TOKEN.register(id));
-              }
-            });
+        .forEach((id, token) -> {
+          if (has(token, Right.ADMIN)) {
+            names.add(StoredAccess.TOKEN.register(id));
+          }
+        });
     names.addAll(added.keySet());
     var entries = new ArrayList<Entry.Builder>();
     for (String name : names) {

@@ -151,11 +151,10 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
     this.checks = new MemberCheck(vertx);
     this.timer = vertx.setPeriodic(0, PERIOD_MS, turn -> look());
     log.admin()
-        .admitBy(
-            id -> {
-              ProbeResponse found = check(id).result();
-              return found != null && found.getObstacle().isEmpty() && keeper.promotes(id);
-            });
+        .admitBy(id -> {
+          ProbeResponse found = check(id).result();
+          return found != null && found.getObstacle().isEmpty() && keeper.promotes(id);
+        });
   }
 
   private void look() {
@@ -170,15 +169,14 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
     long asked = clockMicros.getAsLong();
     peer.report()
         .onFailure(failure -> failures.put(id, TlsDiagnosis.MEMBER.cause(failure)))
-        .onSuccess(
-            report -> {
-              Info info = NodeService.info(report);
-              failures.remove(id);
-              answers.put(id, new Answer(info, report, System.nanoTime()));
-              successors.answered(id, System.nanoTime());
-              membership.levels().told(id, info.featureLevel());
-              clocks.answered(id, asked, clockMicros.getAsLong(), info.timeMicros());
-            });
+        .onSuccess(report -> {
+          Info info = NodeService.info(report);
+          failures.remove(id);
+          answers.put(id, new Answer(info, report, System.nanoTime()));
+          successors.answered(id, System.nanoTime());
+          membership.levels().told(id, info.featureLevel());
+          clocks.answered(id, asked, clockMicros.getAsLong(), info.timeMicros());
+        });
   }
 
   @Override
@@ -484,12 +482,9 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
   @Override
   public Future<Change> addNode(Member node) {
     return ApiErrors.translated(vertx.executeBlocking(() -> keeper.add(node), false))
-        .compose(
-            change ->
-                check(node.id())
-                    .map(
-                        found ->
-                            keeper.explain(node, change, found.getObstacle(), warning(found))));
+        .compose(change ->
+            check(node.id())
+                .map(found -> keeper.explain(node, change, found.getObstacle(), warning(found))));
   }
 
   /** A public port opens only after the warm-up, so a refusal soon after a start means nothing. */

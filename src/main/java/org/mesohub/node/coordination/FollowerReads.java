@@ -122,22 +122,21 @@ public final class FollowerReads implements SharedReads {
     Future<Long> index = leader == null ? Future.failedFuture(unconfirmed()) : leader.readIndex();
     index
         .compose(at -> log.applied(at).timeout(WAIT_MS, TimeUnit.MILLISECONDS))
-        .onComplete(
-            applied -> {
-              if (applied.failed() && leader != null) {
-                pausedUntilNanos = System.nanoTime() + WAIT_MS * 1_000_000;
-              }
-              // A log without an entry of the leader's term may have diverged, whatever its index.
-              if (applied.succeeded() && leadership.keepsUp() && !log.stopped().isDone()) {
-                round.complete(null);
-              } else {
-                round.completeExceptionally(unconfirmed());
-              }
-              synchronized (this) {
-                inFlight = false;
-              }
-              startRound();
-            });
+        .onComplete(applied -> {
+          if (applied.failed() && leader != null) {
+            pausedUntilNanos = System.nanoTime() + WAIT_MS * 1_000_000;
+          }
+          // A log without an entry of the leader's term may have diverged, whatever its index.
+          if (applied.succeeded() && leadership.keepsUp() && !log.stopped().isDone()) {
+            round.complete(null);
+          } else {
+            round.completeExceptionally(unconfirmed());
+          }
+          synchronized (this) {
+            inFlight = false;
+          }
+          startRound();
+        });
   }
 
   private static ApiException unconfirmed() {

@@ -171,11 +171,10 @@ public final class LeaderTracker implements Leadership, StaleBound, AutoCloseabl
     long term = log.status().term();
     if (!log.stopped().isDone() && confirming.compareAndSet(false, true)) {
       log.confirmTerm(term)
-          .whenComplete(
-              (nothing, failure) -> {
-                confirmed = failure == null ? new Confirmation(term, asked) : confirmed;
-                confirming.set(false);
-              });
+          .whenComplete((nothing, failure) -> {
+            confirmed = failure == null ? new Confirmation(term, asked) : confirmed;
+            confirming.set(false);
+          });
     }
   }
 

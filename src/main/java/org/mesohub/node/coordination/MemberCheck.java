@@ -46,14 +46,13 @@ final class MemberCheck {
       check = check.compose(found -> next(found, id, member, voter));
     }
     checks.put(key, check);
-    return check.onSuccess(
-        found -> {
-          String obstacle = found.getObstacle();
-          if (!obstacle.equals(logged.put(id, obstacle)) && !obstacle.isEmpty()) {
-            LOG.warn("the check of member {} failed: {}", id, obstacle);
-          }
-          vertx.setTimer(obstacle.isEmpty() ? PASSED_MS : RETRY_MS, timer -> checks.remove(key));
-        });
+    return check.onSuccess(found -> {
+      String obstacle = found.getObstacle();
+      if (!obstacle.equals(logged.put(id, obstacle)) && !obstacle.isEmpty()) {
+        LOG.warn("the check of member {} failed: {}", id, obstacle);
+      }
+      vertx.setTimer(obstacle.isEmpty() ? PASSED_MS : RETRY_MS, timer -> checks.remove(key));
+    });
   }
 
   private static Future<ProbeResponse> next(

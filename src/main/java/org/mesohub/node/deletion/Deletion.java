@@ -270,8 +270,7 @@ public final class Deletion {
     if (changed.isEmpty()) {
       return new Tombstone(0, selection.range(), selection.networks(), selection.stations());
     }
-    var span =
-        new TimeRange(changed.get(0).startMicros(), changed.getLast().endMicros());
+    var span = new TimeRange(changed.get(0).startMicros(), changed.getLast().endMicros());
     return new Tombstone(
         0,
         selection.range().intersect(span),

@@ -63,11 +63,9 @@ public final class CertificateExpiryMonitor {
   private synchronized void publish() {
     if (gauges != null) {
       List<MultiGauge.Row<?>> rows = new ArrayList<>();
-      ends.forEach(
-          (file, end) ->
-              rows.add(
-                  MultiGauge.Row.of(
-                      Tags.of("file", file.toString()), () -> left(end).toSeconds())));
+      ends.forEach((file, end) ->
+          rows.add(
+              MultiGauge.Row.of(Tags.of("file", file.toString()), () -> left(end).toSeconds())));
       gauges.register(rows, true);
     }
   }
@@ -88,19 +86,18 @@ public final class CertificateExpiryMonitor {
   /** What is to be said today. */
   List<String> warnings() {
     List<String> due = new ArrayList<>();
-    ends.forEach(
-        (file, end) -> {
-          Duration left = left(end);
-          if (left.isNegative()) {
-            due.add(
-                "the certificate %s expired on %s and is no longer trusted: replace it, then reload or restart the node"
-                    .formatted(file, end));
-          } else if (left.compareTo(AHEAD) < 0) {
-            due.add(
-                "the certificate %s expires on %s: replace it before then, and reload or restart the node"
-                    .formatted(file, end));
-          }
-        });
+    ends.forEach((file, end) -> {
+      Duration left = left(end);
+      if (left.isNegative()) {
+        due.add(
+            "the certificate %s expired on %s and is no longer trusted: replace it, then reload or restart the node"
+                .formatted(file, end));
+      } else if (left.compareTo(AHEAD) < 0) {
+        due.add(
+            "the certificate %s expires on %s: replace it before then, and reload or restart the node"
+                .formatted(file, end));
+      }
+    });
     return due;
   }
 }

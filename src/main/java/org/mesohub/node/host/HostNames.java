@@ -35,11 +35,8 @@ public final class HostNames {
       return NetworkInterface.networkInterfaces()
           .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
           .flatMap(NetworkInterface::inetAddresses)
-          .filter(
-              one ->
-                  one instanceof Inet4Address
-                      && !one.isLoopbackAddress()
-                      && !one.isLinkLocalAddress())
+          .filter(one ->
+              one instanceof Inet4Address && !one.isLoopbackAddress() && !one.isLinkLocalAddress())
           .findFirst()
           .orElse(InetAddress.getLoopbackAddress())
           .getHostAddress();

@@ -67,12 +67,11 @@ public final class DisclosureUpgrade {
   /** One line of the status for each network that withholds something since the upgrade. */
   public static List<String> notices(Registers registers) {
     return registers.startingWith(WITHHELD).entrySet().stream()
-        .map(
-            one ->
-                "since the upgrade, network %1$s withholds from visitors and partners: %2$s; review that with 'mesohub access show %1$s', which ends this message"
-                    .formatted(
-                        one.getKey().substring(WITHHELD.length()),
-                        one.getValue().bytes().toStringUtf8()))
+        .map(one ->
+            "since the upgrade, network %1$s withholds from visitors and partners: %2$s; review that with 'mesohub access show %1$s', which ends this message"
+                .formatted(
+                    one.getKey().substring(WITHHELD.length()),
+                    one.getValue().bytes().toStringUtf8()))
         .toList();
   }
 
@@ -97,14 +96,11 @@ public final class DisclosureUpgrade {
           }
           vertx
               .executeBlocking(this::proceed, false)
-              .onFailure(
-                  e ->
-                      LOG.debug(
-                          "the choices of what networks show are not complete; trying again", e))
-              .onComplete(
-                  done ->
-                      schedule(
-                          vertx, isLeader, done.succeeded() && done.result() ? POLL_MS : RETRY_MS));
+              .onFailure(e ->
+                  LOG.debug("the choices of what networks show are not complete; trying again", e))
+              .onComplete(done ->
+                  schedule(
+                      vertx, isLeader, done.succeeded() && done.result() ? POLL_MS : RETRY_MS));
         });
   }
 

@@ -64,11 +64,10 @@ public record UnmarkedJoins(StoredVersions stored) implements EarlierRenames {
   public @Nullable Edit amended(Edit requested) {
     Edit last =
         ledger().renames().events(requested.station()).stream()
-            .filter(
-                edit ->
-                    edit.change() instanceof Change.Rename
-                        && edit.station().equals(requested.station())
-                        && target(edit).equals(target(requested)))
+            .filter(edit ->
+                edit.change() instanceof Change.Rename
+                    && edit.station().equals(requested.station())
+                    && target(edit).equals(target(requested)))
             .reduce((earlier, later) -> later)
             .orElse(null);
     if (last == null || !isPlain(last) || !isAmendable(last)) {

@@ -18,8 +18,8 @@ import org.mesohub.support.concurrent.Threads;
  * therefore mean that the JVM has thrown, or was saved only by its last resort. If this class
  * itself finds no heap, its thread ends with the error, which has the same effect.
  *
- * <p>This misses one case: the Serial collector refuses a single huge array after one
- * full collection. The heap then still has room for other work.
+ * <p>This misses one case: the Serial collector refuses a single huge array after one full
+ * collection. The heap then still has room for other work.
  */
 final class HeapExhaustion {
   /** The full collections of G1, Serial and Parallel. Concurrent collectors have no such step. */
@@ -64,9 +64,8 @@ final class HeapExhaustion {
             ManagementFactory.getGarbageCollectorMXBeans().stream()
                 .filter(collector -> FULL_COLLECTORS.contains(collector.getName()))
                 .findAny()
-                .orElseThrow(
-                    () ->
-                        new IllegalStateException("its collector is not G1, Serial or Parallel")));
+                .orElseThrow(() ->
+                    new IllegalStateException("its collector is not G1, Serial or Parallel")));
     GcReport.listen(heap.collector, heap::note);
     Threads.daemon("mesohub-heap-watch", () -> exhausted.accept(heap.await())).start();
   }

@@ -67,13 +67,12 @@ public final class OutOfMemoryExit {
   public static CompletableFuture<Void> install(PrintStream log) {
     var exit = new OutOfMemoryExit(log);
     Thread.UncaughtExceptionHandler previous = Thread.getDefaultUncaughtExceptionHandler();
-    Thread.setDefaultUncaughtExceptionHandler(
-        (thread, failure) -> {
-          exit.check(failure);
-          if (previous != null) {
-            previous.uncaughtException(thread, failure);
-          }
-        });
+    Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
+      exit.check(failure);
+      if (previous != null) {
+        previous.uncaughtException(thread, failure);
+      }
+    });
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       context.addTurboFilter(new LoggedFailures(exit::check));
     }

@@ -37,11 +37,10 @@ record GuardedChunkStore(
         .get()
         .compose(covered -> vertx.executeBlocking(pinned::now, false))
         .map(kept -> ids.stream().filter(id -> !kept.contains(id)).toList())
-        .compose(
-            garbage ->
-                sizes
-                    .apply(garbage)
-                    .compose(lengths -> store.delete(garbage).map(deleted -> logged(lengths))));
+        .compose(garbage ->
+            sizes
+                .apply(garbage)
+                .compose(lengths -> store.delete(garbage).map(deleted -> logged(lengths))));
   }
 
   private static @Nullable Void logged(List<Integer> lengths) {
@@ -69,15 +68,14 @@ record GuardedChunkStore(
       List<ChunkId> listed, @Nullable ChunkId after, int limit, Set<ChunkId> kept) {
     return store
         .list(after, limit)
-        .compose(
-            page -> {
-              page.stream()
-                  .filter(id -> !kept.contains(id))
-                  .limit(limit - listed.size())
-                  .forEach(listed::add);
-              return page.size() < limit || listed.size() == limit
-                  ? Future.succeededFuture(listed)
-                  : fill(listed, page.getLast(), limit, kept);
-            });
+        .compose(page -> {
+          page.stream()
+              .filter(id -> !kept.contains(id))
+              .limit(limit - listed.size())
+              .forEach(listed::add);
+          return page.size() < limit || listed.size() == limit
+              ? Future.succeededFuture(listed)
+              : fill(listed, page.getLast(), limit, kept);
+        });
   }
 }

@@ -20,12 +20,10 @@ public record LogEvidence(
   public List<Evidence> list() {
     List<Evidence> evidence = new ArrayList<>();
     mark.map(marked -> new Evidence(marked.history(), describe(marked))).ifPresent(evidence::add);
-    checkpoint.ifPresent(
-        head ->
-            evidence.add(
-                new Evidence(
-                    head.history(),
-                    "the store's checkpoint (commit %d)".formatted(head.commit()))));
+    checkpoint.ifPresent(head ->
+        evidence.add(
+            new Evidence(
+                head.history(), "the store's checkpoint (commit %d)".formatted(head.commit()))));
     return evidence;
   }
 

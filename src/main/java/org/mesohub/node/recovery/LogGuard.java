@@ -89,12 +89,11 @@ public final class LogGuard implements AutoCloseable {
 
   private Future<Void> future(CompletableFuture<Void> stage) {
     return Future.fromCompletionStage(stage, vertx.getOrCreateContext())
-        .recover(
-            failure ->
-                Future.failedFuture(
-                    failure instanceof CompletionException && failure.getCause() != null
-                        ? failure.getCause()
-                        : failure));
+        .recover(failure ->
+            Future.failedFuture(
+                failure instanceof CompletionException && failure.getCause() != null
+                    ? failure.getCause()
+                    : failure));
   }
 
   /** Seconds for which the catalogue has had changes that no checkpoint has. */

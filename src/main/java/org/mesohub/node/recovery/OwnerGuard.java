@@ -112,10 +112,9 @@ public final class OwnerGuard implements Closeable {
     return before.stream()
         .filter(path -> Stream.of(entries).map(folder::resolve).anyMatch(path::startsWith))
         .findFirst()
-        .map(
-            path ->
-                "%s belongs to root, so a node that runs as %s may be denied permission; %s"
-                    .formatted(path, user(), remedy()));
+        .map(path ->
+            "%s belongs to root, so a node that runs as %s may be denied permission; %s"
+                .formatted(path, user(), remedy()));
   }
 
   private String user() {
@@ -161,13 +160,12 @@ public final class OwnerGuard implements Closeable {
   private synchronized void handOver() throws IOException {
     PosixFileAttributes user = owner;
     try {
-      visitFilesOfRoot(
-          (path, file) -> {
-            if (user != null && !before.contains(path)) {
-              file.setGroup(user.group());
-              file.setOwner(user.owner());
-            }
-          });
+      visitFilesOfRoot((path, file) -> {
+        if (user != null && !before.contains(path)) {
+          file.setGroup(user.group());
+          file.setOwner(user.owner());
+        }
+      });
     } finally {
       for (Closeable parent : trees.values()) {
         parent.close();

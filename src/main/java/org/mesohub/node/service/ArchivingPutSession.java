@@ -122,16 +122,15 @@ final class ArchivingPutSession implements PutSession {
   private Future<PutOutcome> finish(ObjectApi.Stored kept) {
     return rows()
         .finish()
-        .transform(
-            done -> {
-              Future<PutOutcome> told =
-                  done.succeeded()
-                      ? Future.succeededFuture(done.result())
-                      : Future.failedFuture(done.cause());
-              return kept.unchanged() || mayHaveRows(done)
-                  ? told
-                  : objects.delete(id).transform(gone -> told);
-            });
+        .transform(done -> {
+          Future<PutOutcome> told =
+              done.succeeded()
+                  ? Future.succeededFuture(done.result())
+                  : Future.failedFuture(done.cause());
+          return kept.unchanged() || mayHaveRows(done)
+              ? told
+              : objects.delete(id).transform(gone -> told);
+        });
   }
 
   /** Whether some row may name the file now. */

@@ -44,10 +44,9 @@ public record DisclosureChoices(
     request.getShowList().stream()
         .filter(Set.copyOf(request.getWithholdList())::contains)
         .findFirst()
-        .ifPresent(
-            both -> {
-              throw invalid("'" + both + "' is both shown and withheld: name it once");
-            });
+        .ifPresent(both -> {
+          throw invalid("'" + both + "' is both shown and withheld: name it once");
+        });
     NetworkContents contents = contents(known(request.getNetwork()));
     String network = contents.network();
     var items = new DisclosureItems(contents, heading -> variablesOf(heading, network));

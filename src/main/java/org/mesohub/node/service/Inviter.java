@@ -281,12 +281,11 @@ public record Inviter(
 
   static boolean isConnected(FederationApi federation, String peer) {
     return federation.peers().stream()
-        .anyMatch(
-            one ->
-                one.cluster().equals(peer)
-                    && one.digest() != null
-                    && one.trouble().isEmpty()
-                    && !one.seen().paused());
+        .anyMatch(one ->
+            one.cluster().equals(peer)
+                && one.digest() != null
+                && one.trouble().isEmpty()
+                && !one.seen().paused());
   }
 
   static ApiException refusal(RedeemRequest request, String cause) {

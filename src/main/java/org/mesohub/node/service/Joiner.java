@@ -228,13 +228,12 @@ public record Joiner(
         ? "no network of " + peer + " yet"
         : offered.stream()
             .map(NetworkShare::getNetwork)
-            .map(
-                network ->
-                    joint.contains(network)
-                        ? network + " (joint)"
-                        : QualifiedName.owner(network).isEmpty()
-                            ? QualifiedName.of(network, peer)
-                            : network)
+            .map(network ->
+                joint.contains(network)
+                    ? network + " (joint)"
+                    : QualifiedName.owner(network).isEmpty()
+                        ? QualifiedName.of(network, peer)
+                        : network)
             .collect(Collectors.joining(", "));
   }
 

@@ -50,11 +50,10 @@ public record LocalCommitsAdapter(
 
   @Override
   public void archiveCopies(String partner) {
-    withApiErrors(
-        () -> {
-          archive.accept(partner);
-          return partner;
-        });
+    withApiErrors(() -> {
+      archive.accept(partner);
+      return partner;
+    });
   }
 
   @Override
@@ -135,10 +134,9 @@ public record LocalCommitsAdapter(
   public void deleteCopies(Tombstone deletion) {
     var copies = new CopyDeletion(catalogue, engine, pins);
     boolean applied =
-        withApiErrors(
-            () ->
-                copies.tryApply(deletion)
-                    || ingest.committer().exclusively(() -> copies.tryApply(deletion)).join());
+        withApiErrors(() ->
+            copies.tryApply(deletion)
+                || ingest.committer().exclusively(() -> copies.tryApply(deletion)).join());
     if (!applied) {
       throw ApiException.unavailable(
           "other commits conflicted with the deletion; it will be retried");

@@ -264,16 +264,14 @@ public final class LocalNode implements NodeApi {
         parts
             .vertx
             .executeBlocking(() -> parts.deletion.by(principal).beside(meant, token, dryRun), false)
-            .compose(
-                outcome ->
-                    outcome != null
-                        ? Future.succeededFuture(outcome)
-                        : onContext(parts.ingest.committer().exclusively(between)))
-            .compose(
-                outcome ->
-                    dryRun || parts.damage.latest().isEmpty()
-                        ? Future.succeededFuture(outcome)
-                        : withoutLost(meant, outcome)));
+            .compose(outcome ->
+                outcome != null
+                    ? Future.succeededFuture(outcome)
+                    : onContext(parts.ingest.committer().exclusively(between)))
+            .compose(outcome ->
+                dryRun || parts.damage.latest().isEmpty()
+                    ? Future.succeededFuture(outcome)
+                    : withoutLost(meant, outcome)));
   }
 
   @Override
@@ -333,14 +331,13 @@ public final class LocalNode implements NodeApi {
   @Override
   public Future<Version> version() {
     return translated(
-        parts.retrieval.glance(
-            state -> {
-              long settings = parts.stations.settingsVersion();
-              return new Version(
-                  state.runsEpoch() + parts.damage.generation() + settings,
-                  settings == 0 ? lists(state) : List.of(lists(state), settings),
-                  state.commit());
-            }));
+        parts.retrieval.glance(state -> {
+          long settings = parts.stations.settingsVersion();
+          return new Version(
+              state.runsEpoch() + parts.damage.generation() + settings,
+              settings == 0 ? lists(state) : List.of(lists(state), settings),
+              state.commit());
+        }));
   }
 
   /** An empty list without any. */
@@ -372,10 +369,8 @@ public final class LocalNode implements NodeApi {
 
   @Override
   public Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
-    return listed(
-        state ->
-            unnamed.filter(
-                selection, parts.stations.listAsOf(state, canonical(selection), commit)));
+    return listed(state ->
+        unnamed.filter(selection, parts.stations.listAsOf(state, canonical(selection), commit)));
   }
 
   @Override
@@ -426,9 +421,8 @@ public final class LocalNode implements NodeApi {
         parts
             .catalogue
             .linearizable()
-            .compose(
-                state ->
-                    parts.vertx.executeBlocking(() -> hasPut(state, token, principals), false)));
+            .compose(state ->
+                parts.vertx.executeBlocking(() -> hasPut(state, token, principals), false)));
   }
 
   /**
@@ -468,18 +462,17 @@ public final class LocalNode implements NodeApi {
         parts
             .store
             .count()
-            .map(
-                stored ->
-                    new ScrubStatus(
-                        rounds.begun(),
-                        rounds.running(),
-                        stored,
-                        read.chunks(),
-                        read.bytes(),
-                        read.corrupt(),
-                        read.healed(),
-                        rounds.failure(),
-                        parts.damage.latest())));
+            .map(stored ->
+                new ScrubStatus(
+                    rounds.begun(),
+                    rounds.running(),
+                    stored,
+                    read.chunks(),
+                    read.bytes(),
+                    read.corrupt(),
+                    read.healed(),
+                    rounds.failure(),
+                    parts.damage.latest())));
   }
 
   /** A leader asks the others all the same: it may have been one. */
@@ -577,39 +570,38 @@ public final class LocalNode implements NodeApi {
     boolean current = parts.place.leads() || parts.place.follows(Duration.ofSeconds(5));
     return parts
         .retrieval
-        .here(
-            state -> {
-              ReplicatedLog.LogStatus log = parts.catalogue.status();
-              LagErrors.checkReplayed(log);
-              boolean led = !log.leaderId().isEmpty();
-              Damage damage = current ? parts.damage.recent() : parts.damage.latest();
-              // A member that is catching up names chunks that were collected: it says so.
-              Inventory inventory = inventory(state, led && !current && damage.isEmpty());
-              Set<String> networks = networksOf(state);
-              return new NodeStatus(
-                  NameRegisters.cluster(state.registers(), self.identity.clusterId()),
-                  self.identity.nodeId(),
-                  self.number,
-                  log.role(),
-                  log.term(),
-                  log.leaderId(),
-                  parts.place.number(log.leaderId()),
-                  log.commitIndex(),
-                  log.appliedIndex(),
-                  state.commit(),
-                  state.floor(),
-                  state.days().size(),
-                  state.rows(),
-                  inventory == null ? -1 : inventory.chunkBytes().size(),
-                  inventory == null ? -1 : inventory.bytes(),
-                  parts.diskBytes.get(),
-                  self.version,
-                  (System.nanoTime() - startedNanos) / 1_000_000_000,
-                  self.listening.get(),
-                  networks,
-                  parts.damage.latest(),
-                  self.setAside.get());
-            })
+        .here(state -> {
+          ReplicatedLog.LogStatus log = parts.catalogue.status();
+          LagErrors.checkReplayed(log);
+          boolean led = !log.leaderId().isEmpty();
+          Damage damage = current ? parts.damage.recent() : parts.damage.latest();
+          // A member that is catching up names chunks that were collected: it says so.
+          Inventory inventory = inventory(state, led && !current && damage.isEmpty());
+          Set<String> networks = networksOf(state);
+          return new NodeStatus(
+              NameRegisters.cluster(state.registers(), self.identity.clusterId()),
+              self.identity.nodeId(),
+              self.number,
+              log.role(),
+              log.term(),
+              log.leaderId(),
+              parts.place.number(log.leaderId()),
+              log.commitIndex(),
+              log.appliedIndex(),
+              state.commit(),
+              state.floor(),
+              state.days().size(),
+              state.rows(),
+              inventory == null ? -1 : inventory.chunkBytes().size(),
+              inventory == null ? -1 : inventory.bytes(),
+              parts.diskBytes.get(),
+              self.version,
+              (System.nanoTime() - startedNanos) / 1_000_000_000,
+              self.listening.get(),
+              networks,
+              parts.damage.latest(),
+              self.setAside.get());
+        })
         .recover(failure -> Future.failedFuture(LagErrors.ofOwnState(failure, current)));
   }
 
@@ -625,11 +617,10 @@ public final class LocalNode implements NodeApi {
     return parts
         .vertx
         .executeBlocking(parts.upkeep::isFull, false)
-        .compose(
-            full ->
-                full
-                    ? parts.catalogue.linearizable().mapEmpty()
-                    : parts.catalogue.submit(probe).mapEmpty());
+        .compose(full ->
+            full
+                ? parts.catalogue.linearizable().mapEmpty()
+                : parts.catalogue.submit(probe).mapEmpty());
   }
 
   /** A node that passes calls on can serve while there is somebody to pass them to. */
@@ -651,14 +642,13 @@ public final class LocalNode implements NodeApi {
   private <T> Future<T> resolved(Supplier<Future<T>> read, Consumer<T> discard) {
     long before = NameRegisters.lastRename(parts.catalogue.state().registers());
     return translated(read.get())
-        .compose(
-            result -> {
-              if (before == NameRegisters.lastRename(parts.catalogue.state().registers())) {
-                return Future.succeededFuture(result);
-              }
-              discard.accept(result);
-              return resolved(read, discard);
-            });
+        .compose(result -> {
+          if (before == NameRegisters.lastRename(parts.catalogue.state().registers())) {
+            return Future.succeededFuture(result);
+          }
+          discard.accept(result);
+          return resolved(read, discard);
+        });
   }
 
   private <T> Future<T> listed(Function<CatalogueState, T> list) {
@@ -670,14 +660,13 @@ public final class LocalNode implements NodeApi {
       Selection asked, Function<Selection, Future<T>> open, Consumer<T> discard) {
     Selection rows = unnamed.narrow(asked);
     return resolved(() -> open.apply(canonical(rows)), discard)
-        .compose(
-            result -> {
-              if (rows.equals(unnamed.narrow(asked))) {
-                return Future.succeededFuture(result);
-              }
-              discard.accept(result);
-              return read(asked, open, discard);
-            });
+        .compose(result -> {
+          if (rows.equals(unnamed.narrow(asked))) {
+            return Future.succeededFuture(result);
+          }
+          discard.accept(result);
+          return read(asked, open, discard);
+        });
   }
 
   private static Query selecting(Query query, Selection rows) {

@@ -125,12 +125,8 @@ public record NetworkContents(
         .map(id -> variable(id, disclosure))
         .sorted(Comparator.comparing(Publication.Variable::getLabel, String.CASE_INSENSITIVE_ORDER))
         .forEach(listing::addVariables);
-    attributes.forEach(
-        name ->
-            listing
-                .addAttributesBuilder()
-                .setName(name)
-                .setWithheld(!disclosure.showsAttribute(name)));
+    attributes.forEach(name ->
+        listing.addAttributesBuilder().setName(name).setWithheld(!disclosure.showsAttribute(name)));
     return listing.setText(text(listing, disclosure));
   }
 

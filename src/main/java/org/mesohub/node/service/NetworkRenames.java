@@ -121,14 +121,13 @@ public record NetworkRenames(
         "the new name has the choices of another network (mesohub access show); choose another");
     config
         .owner()
-        .forEach(
-            (network, owner) ->
-                refuseIf(
-                    List.of(rename.from(), to).contains(now.network(network))
-                        && !federation.about().owned().contains(now.network(network)),
-                    rename,
-                    "'%s' has the owner %s; remove that from the configuration first"
-                        .formatted(network, owner)));
+        .forEach((network, owner) ->
+            refuseIf(
+                List.of(rename.from(), to).contains(now.network(network))
+                    && !federation.about().owned().contains(now.network(network)),
+                rename,
+                "'%s' has the owner %s; remove that from the configuration first"
+                    .formatted(network, owner)));
   }
 
   /** The networks with rows, history, records or rules. */
@@ -240,12 +239,9 @@ public record NetworkRenames(
     return config.federation().peers().stream()
         .filter(peer -> peer.cluster().equals(cluster))
         .flatMap(peer -> Stream.ofNullable(peer.push()))
-        .allMatch(
-            push ->
-                push.networks().isEmpty()
-                    || push.networks().stream()
-                        .map(names.get()::network)
-                        .anyMatch(network::equals));
+        .allMatch(push ->
+            push.networks().isEmpty()
+                || push.networks().stream().map(names.get()::network).anyMatch(network::equals));
   }
 
   /** A former name of this cluster is qualified at a peer. A 2018 cluster may hold any number. */

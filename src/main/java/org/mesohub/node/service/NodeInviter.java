@@ -84,13 +84,12 @@ public final class NodeInviter {
     var taken = new HashMap<String, Integer>();
     settings
         .all(NodeInvitations.KIND)
-        .forEach(
-            (id, one) -> {
-              boolean isReplaced = id.equals(request.getNode()) && one.getFingerprint().isEmpty();
-              if (NodeInvitations.isOpen(one, now()) && !isReplaced) {
-                taken.put(id, one.getNumber());
-              }
-            });
+        .forEach((id, one) -> {
+          boolean isReplaced = id.equals(request.getNode()) && one.getFingerprint().isEmpty();
+          if (NodeInvitations.isOpen(one, now()) && !isReplaced) {
+            taken.put(id, one.getNumber());
+          }
+        });
     members.all().forEach(member -> taken.put(member.id(), member.number()));
     int number = Collections.max(taken.values()) + 1;
     String id = request.getNode().isEmpty() ? "node" + number : request.getNode();

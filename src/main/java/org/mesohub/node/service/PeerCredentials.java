@@ -61,26 +61,24 @@ public final class PeerCredentials implements SharedPeers {
     if (known.added() == null && !partner) {
       return peers
           .removal(cluster)
-          .recover(
-              failure ->
-                  failure instanceof ApiException e
-                          && e.reason() == ApiException.Reason.NOT_FOUND
-                          && known.isRemoved()
-                          && !known.isFormerPartner()
-                      ? discardRemoval(cluster).map(Notice::notes)
-                      : Future.<List<Notice>>failedFuture(failure));
+          .recover(failure ->
+              failure instanceof ApiException e
+                      && e.reason() == ApiException.Reason.NOT_FOUND
+                      && known.isRemoved()
+                      && !known.isFormerPartner()
+                  ? discardRemoval(cluster).map(Notice::notes)
+                  : Future.<List<Notice>>failedFuture(failure));
     }
     boolean invited = principals.stored().invited().containsValue(cluster);
     boolean isOpen = !invited && !principals.requiresTokens();
     // The mark comes first: it has no effect until the peer is gone, and then leaves no gap.
     return set(StoredAccess.REMOVED + cluster, true)
         .compose(marked -> peers.removal(cluster))
-        .compose(
-            lines ->
-                principals.stored().removed().contains(cluster)
-                    ? set(StoredAccess.TOKEN_HOLDER + cluster, false)
-                        .map(withAccess(lines, cluster, isOpen))
-                    : Future.succeededFuture(partner ? withAccess(lines, cluster, isOpen) : lines));
+        .compose(lines ->
+            principals.stored().removed().contains(cluster)
+                ? set(StoredAccess.TOKEN_HOLDER + cluster, false)
+                    .map(withAccess(lines, cluster, isOpen))
+                : Future.succeededFuture(partner ? withAccess(lines, cluster, isOpen) : lines));
   }
 
   /** Adds what a removed cluster can still read. */
@@ -109,12 +107,11 @@ public final class PeerCredentials implements SharedPeers {
     return principals.tokens().stream()
         .filter(token -> token.getPrincipal().equals(cluster))
         .findFirst()
-        .map(
-            token ->
-                token.getRightsCount() == 0
-                    ? "\nits token is suspended until it is added again"
-                    : "\nthe token of %s keeps the rights %s: revoke it if that cluster has it"
-                        .formatted(cluster, token.getRightsList()))
+        .map(token ->
+            token.getRightsCount() == 0
+                ? "\nits token is suspended until it is added again"
+                : "\nthe token of %s keeps the rights %s: revoke it if that cluster has it"
+                    .formatted(cluster, token.getRightsList()))
         .orElse("");
   }
 
@@ -164,12 +161,11 @@ public final class PeerCredentials implements SharedPeers {
             ? Registers.entry(register, 0, PRESENT)
             : Registers.entry(register, before.version(), ByteString.EMPTY);
     return ApiErrors.translated(catalogue.submit(entry))
-        .map(
-            applied -> {
-              if (applied.hasRefused()) {
-                throw ApiException.invalid(applied.getRefused().getMessage());
-              }
-              return applied;
-            });
+        .map(applied -> {
+          if (applied.hasRefused()) {
+            throw ApiException.invalid(applied.getRefused().getMessage());
+          }
+          return applied;
+        });
   }
 }

@@ -228,10 +228,8 @@ public record PeerShares(
             ? null
             : push.networks().stream().map(name -> resolve(name, Set.of())).toList();
     SortedSet<String> networks = federation.shares().to(peer).among(stored());
-    networks.removeIf(
-        name ->
-            !rows.isPulled(name)
-                && (pushed == null || !(pushed.isEmpty() || pushed.contains(name))));
+    networks.removeIf(name ->
+        !rows.isPulled(name) && (pushed == null || !(pushed.isEmpty() || pushed.contains(name))));
     networks.addAll(rows.received());
     networks.addAll(rows.overflowed());
     networks.removeIf(federation.shares()::isForeign);

@@ -159,18 +159,17 @@ final class Compaction {
         .values()
         .forEach(runs -> runs.forEach(r -> days.merge(r.body(), 1, Integer::sum)));
     List<ChunkId> ids = new ArrayList<>();
-    days.forEach(
-        (body, listed) -> {
-          if (body instanceof RunRef.Body.Stored stored) {
-            chunks.manifest(stored.manifest()).runs().stream()
-                .flatMap(List::stream)
-                .filter(chunk -> isOf(task, chunk.first()) && isOf(task, chunk.last()))
-                .forEach(chunk -> ids.add(chunk.id()));
-          } else if (body instanceof RunRef.Body.Inline inline
-              && state.inline().daysOf(inline.id()) == listed) {
-            ids.add(inline.id());
-          }
-        });
+    days.forEach((body, listed) -> {
+      if (body instanceof RunRef.Body.Stored stored) {
+        chunks.manifest(stored.manifest()).runs().stream()
+            .flatMap(List::stream)
+            .filter(chunk -> isOf(task, chunk.first()) && isOf(task, chunk.last()))
+            .forEach(chunk -> ids.add(chunk.id()));
+      } else if (body instanceof RunRef.Body.Inline inline
+          && state.inline().daysOf(inline.id()) == listed) {
+        ids.add(inline.id());
+      }
+    });
     return ids;
   }
 

@@ -165,11 +165,10 @@ final class CompactionPlan {
   static boolean isCut(CatalogueState state, List<Task> tasks) {
     return tasks.stream()
         .flatMap(task -> task.inputs().entrySet().stream())
-        .anyMatch(
-            e -> {
-              DayEntry day = state.days().get(e.getKey());
-              return day != null && e.getValue().size() < day.runs().size();
-            });
+        .anyMatch(e -> {
+          DayEntry day = state.days().get(e.getKey());
+          return day != null && e.getValue().size() < day.runs().size();
+        });
   }
 
   /** Runs of a day to be rewritten, and their rows. */

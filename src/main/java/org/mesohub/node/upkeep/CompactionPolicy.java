@@ -64,8 +64,7 @@ final class CompactionPolicy {
   CompactionPolicy(long heapBytesMax, BooleanSupplier queriesWait) {
     this.queriesWait = queriesWait;
     this.heapBytes = HeapPlan.COMPACTION.of(heapBytesMax);
-    this.runsBusy =
-        Math.clamp(heapBytes / RUN_HEAP_BYTES, RUNS_BUSY_MIN, RUNS_BUSY_MAX);
+    this.runsBusy = Math.clamp(heapBytes / RUN_HEAP_BYTES, RUNS_BUSY_MIN, RUNS_BUSY_MAX);
   }
 
   /** References from which a day is compacted while commits go on. */

@@ -100,9 +100,8 @@ public record Inventory(
             state.days().values().stream()
                 .flatMap(day -> day.runs().stream())
                 .distinct()
-                .mapToLong(
-                    run ->
-                        run.body() instanceof RunRef.Body.Inline inline ? inline.chunk().length : 0)
+                .mapToLong(run ->
+                    run.body() instanceof RunRef.Body.Inline inline ? inline.chunk().length : 0)
                 .sum());
     walk.accept(new References(chunks, inventory::add, unreadable), state);
     return inventory;

@@ -45,11 +45,10 @@ public final class References {
     Map<RunRef, NavigableSet<Day>> runs = new LinkedHashMap<>();
     state
         .days()
-        .forEach(
-            (day, entry) ->
-                entry.runs().stream()
-                    .filter(run -> run.body() instanceof RunRef.Body.Stored)
-                    .forEach(run -> runs.computeIfAbsent(run, any -> new TreeSet<>()).add(day)));
+        .forEach((day, entry) ->
+            entry.runs().stream()
+                .filter(run -> run.body() instanceof RunRef.Body.Stored)
+                .forEach(run -> runs.computeIfAbsent(run, any -> new TreeSet<>()).add(day)));
     return runs;
   }
 
@@ -81,10 +80,8 @@ public final class References {
     if (manifest != null) {
       manifest.runs().stream()
           .flatMap(List::stream)
-          .forEach(
-              chunk ->
-                  named.accept(
-                      new Reference(chunk.id(), Kind.ROWS, chunk.bytes(), days, chunk, "")));
+          .forEach(chunk ->
+              named.accept(new Reference(chunk.id(), Kind.ROWS, chunk.bytes(), days, chunk, "")));
     }
   }
 

@@ -221,15 +221,14 @@ public final class Upkeep implements AutoCloseable {
 
   /** As {@link NodeApi#erase}. */
   public CompletableFuture<Erased> erase(Selection selection, boolean dryRun) {
-    return onRequest(
-        () -> {
-          NetworkRules.requireCurrent(catalogue.rows(), selection.namedNetworks());
-          Erasure.Survey found =
-              dryRun
-                  ? survey(Erasure.ofAll(selection))
-                  : purge(Erasure.ofDeleted(selection, catalogue.rows()));
-          return new Erased(found.versions(), found.sources());
-        });
+    return onRequest(() -> {
+      NetworkRules.requireCurrent(catalogue.rows(), selection.namedNetworks());
+      Erasure.Survey found =
+          dryRun
+              ? survey(Erasure.ofAll(selection))
+              : purge(Erasure.ofDeleted(selection, catalogue.rows()));
+      return new Erased(found.versions(), found.sources());
+    });
   }
 
   /**
@@ -241,28 +240,27 @@ public final class Upkeep implements AutoCloseable {
       NetworkRename rename,
       CommitRecord record,
       Function<CatalogueState, List<SetRegister>> settings) {
-    return onRequest(
-        () -> {
-          collected(collection.resume(ALWAYS));
-          collectionDue = true;
-          long epoch = catalogue.confirmed().condemnEpoch();
-          var rewrite = new NetworkRewrite(rename, engine, chunks, store, uploads);
-          Function<Runnable, Entry.Builder> pass =
-              between -> {
-                try (Pins.Pinned pinned = pins.pin(catalogue::rows)) {
-                  List<SetRegister> changes = settings.apply(pinned.state());
-                  var command = rewrite.prepare(pinned.state(), between).addAllSettings(changes);
-                  return Entry.newBuilder()
-                      .setRenameNetwork(command.setCondemnEpoch(epoch))
-                      .setRecord(record);
-                }
-              };
-          for (int i = 0; i < RENAME_PASSES; i++) {
-            MinorCompaction minor = minorAfter(catalogue.rows());
-            var unused = pass.apply(() -> betweenRenamedBatches(minor));
-          }
-          return committer.exclusively(() -> commitRename(() -> pass.apply(() -> {}))).join();
-        });
+    return onRequest(() -> {
+      collected(collection.resume(ALWAYS));
+      collectionDue = true;
+      long epoch = catalogue.confirmed().condemnEpoch();
+      var rewrite = new NetworkRewrite(rename, engine, chunks, store, uploads);
+      Function<Runnable, Entry.Builder> pass =
+          between -> {
+            try (Pins.Pinned pinned = pins.pin(catalogue::rows)) {
+              List<SetRegister> changes = settings.apply(pinned.state());
+              var command = rewrite.prepare(pinned.state(), between).addAllSettings(changes);
+              return Entry.newBuilder()
+                  .setRenameNetwork(command.setCondemnEpoch(epoch))
+                  .setRecord(record);
+            }
+          };
+      for (int i = 0; i < RENAME_PASSES; i++) {
+        MinorCompaction minor = minorAfter(catalogue.rows());
+        var unused = pass.apply(() -> betweenRenamedBatches(minor));
+      }
+      return committer.exclusively(() -> commitRename(() -> pass.apply(() -> {}))).join();
+    });
   }
 
   private void betweenRenamedBatches(MinorCompaction minor) {
@@ -293,17 +291,16 @@ public final class Upkeep implements AutoCloseable {
     asked.add(done);
     done.whenComplete((outcome, failure) -> asked.remove(done));
     try {
-      thread.execute(
-          () -> {
-            try {
-              requireLeadership();
-              damaged.forget();
-              taskFailure = null;
-              done.complete(work.get());
-            } catch (Throwable e) { // whoever waits must hear of it, whatever it is
-              done.completeExceptionally(e);
-            }
-          });
+      thread.execute(() -> {
+        try {
+          requireLeadership();
+          damaged.forget();
+          taskFailure = null;
+          done.complete(work.get());
+        } catch (Throwable e) { // whoever waits must hear of it, whatever it is
+          done.completeExceptionally(e);
+        }
+      });
     } catch (RejectedExecutionException e) {
       done.completeExceptionally(ApiException.shuttingDown(null));
     }
@@ -464,11 +461,10 @@ public final class Upkeep implements AutoCloseable {
   void look() {
     attempt(() -> collected(collection.resume(this::isQuiet)));
     boolean dropped = dropOld();
-    attempt(
-        () -> {
-          history.raiseFloor();
-          return true;
-        });
+    attempt(() -> {
+      history.raiseFloor();
+      return true;
+    });
     attempt(() -> tidy(dropped));
   }
 

@@ -99,11 +99,10 @@ public final class ReadWarmup implements AutoCloseable {
   private void run() {
     try {
       // With station lists, every request for positions lists all stations.
-      awaitIdle(
-          () ->
-              rowsSeen >= settings.rowsMin
-                  && (host.state.get().stationPages().isEmpty()
-                      || host.mayListStations.getAsBoolean()));
+      awaitIdle(() ->
+          rowsSeen >= settings.rowsMin
+              && (host.state.get().stationPages().isEmpty()
+                  || host.mayListStations.getAsBoolean()));
       String token = UUID.randomUUID().toString();
       Port port = await(host.open.apply(token));
       var client = new WarmupClient(host.vertx, port.number, token, host.alone, settings.timeout);

@@ -90,34 +90,31 @@ final class WarmupClient {
     String scope =
         alone.getAsBoolean() ? "" : url.startsWith("/erddap") ? "&.scope=local" : "&scope=local";
     return http.request(HttpMethod.GET, node.port(), node.host(), url + scope)
-        .compose(
-            request -> {
-              addHeaders(request.headers(), round);
-              return request
-                  .send()
-                  // The future reports a failure; without a handler, Vert.x logs it as an error.
-                  .map(response -> response.exceptionHandler(failure -> {}))
-                  .compose(
-                      response ->
-                          response.statusCode() == 200 || response.statusCode() == 404
-                              ? body.apply(response)
-                              : Future.<T>failedFuture("HTTP status " + response.statusCode()))
-                  .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
-                  .onFailure(failure -> request.reset());
-            });
+        .compose(request -> {
+          addHeaders(request.headers(), round);
+          return request
+              .send()
+              // The future reports a failure; without a handler, Vert.x logs it as an error.
+              .map(response -> response.exceptionHandler(failure -> {}))
+              .compose(response ->
+                  response.statusCode() == 200 || response.statusCode() == 404
+                      ? body.apply(response)
+                      : Future.<T>failedFuture("HTTP status " + response.statusCode()))
+              .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
+              .onFailure(failure -> request.reset());
+        });
   }
 
   private <Q, R> Future<Void> call(ServiceMethod<R, Q> method, Q message, int round) {
     return grpc.request(node, method)
-        .compose(
-            request -> {
-              addHeaders(request.headers(), round);
-              return request
-                  .send(message)
-                  .compose(response -> response.handler(part -> {}).end())
-                  .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
-                  .onFailure(failure -> request.cancel());
-            });
+        .compose(request -> {
+          addHeaders(request.headers(), round);
+          return request
+              .send(message)
+              .compose(response -> response.handler(part -> {}).end())
+              .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
+              .onFailure(failure -> request.cancel());
+        });
   }
 
   private void addHeaders(MultiMap headers, int round) {

@@ -137,18 +137,16 @@ final class WarmupRequests {
             "weeks", wideStartMicros(round),
             "day", last.startMicros(),
             "end", last.endMicros())
-        .forEach(
-            (name, micros) -> {
-              values.put(name, time(micros));
-              values.put(name + "_v2", time(micros).replaceAll("\\D", "").substring(0, 12));
-            });
+        .forEach((name, micros) -> {
+          values.put(name, time(micros));
+          values.put(name + "_v2", time(micros).replaceAll("\\D", "").substring(0, 12));
+        });
     return PLACEHOLDER
         .matcher(escaped(template))
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    URLEncoder.encode(Objects.requireNonNull(values.get(found.group(1))), UTF_8)
-                        .replace("+", "%20")));
+        .replaceAll(found ->
+            Matcher.quoteReplacement(
+                URLEncoder.encode(Objects.requireNonNull(values.get(found.group(1))), UTF_8)
+                    .replace("+", "%20")));
   }
 
   private static String escaped(String url) {

@@ -31,10 +31,9 @@ public record Template(Severity severity, String pattern, Remedy remedy, List<St
   static String fill(String text, Map<String, Argument> arguments) {
     return PLACEHOLDER
         .matcher(text)
-        .replaceAll(
-            found -> {
-              Argument argument = arguments.get(found.group(1));
-              return Matcher.quoteReplacement(argument == null ? found.group() : argument.text());
-            });
+        .replaceAll(found -> {
+          Argument argument = arguments.get(found.group(1));
+          return Matcher.quoteReplacement(argument == null ? found.group() : argument.text());
+        });
   }
 }

@@ -78,11 +78,10 @@ public final class EditCheck {
     entries("identifier", describe.identifiers());
     describe
         .identifiers()
-        .forEach(
-            (scheme, id) -> {
-              String invalid = id.isEmpty() ? null : Identifiers.fault(scheme, id);
-              require(invalid == null, String.valueOf(invalid));
-            });
+        .forEach((scheme, id) -> {
+          String invalid = id.isEmpty() ? null : Identifiers.fault(scheme, id);
+          require(invalid == null, String.valueOf(invalid));
+        });
     entries("attribute", describe.attributes());
   }
 
@@ -90,12 +89,11 @@ public final class EditCheck {
     require(
         entries.size() <= ATTRIBUTES_MAX,
         "there are more than " + ATTRIBUTES_MAX + " " + kind + "s; give fewer");
-    entries.forEach(
-        (name, value) -> {
-          require(!name.isBlank(), "an " + kind + " has no name; write it as NAME=VALUE");
-          text(kind + "'s name", name, TEXT_BYTES_MAX);
-          text(kind + " " + name, value, TEXT_BYTES_MAX);
-        });
+    entries.forEach((name, value) -> {
+      require(!name.isBlank(), "an " + kind + " has no name; write it as NAME=VALUE");
+      text(kind + "'s name", name, TEXT_BYTES_MAX);
+      text(kind + " " + name, value, TEXT_BYTES_MAX);
+    });
   }
 
   private static void check(Change.Rule rule, String reason) {

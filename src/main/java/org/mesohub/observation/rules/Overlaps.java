@@ -65,17 +65,15 @@ public final class Overlaps {
       List<Edit> earlier = open.computeIfAbsent(edit.station(), absent -> new ArrayList<>());
       earlier.removeIf(other -> !other.overlaps(edit.period()));
       earlier.stream()
-          .filter(
-              other ->
-                  (wanted.test(edit) || wanted.test(other))
-                      && exist(edit, other)
-                      && !countOnce(edit, other))
+          .filter(other ->
+              (wanted.test(edit) || wanted.test(other))
+                  && exist(edit, other)
+                  && !countOnce(edit, other))
           .findFirst()
-          .ifPresent(
-              other ->
-                  warnings.add(
-                      "%s overlaps %s, and both apply where they cover the same values; withdraw one if they are the same correction"
-                          .formatted(name(edit), other.id())));
+          .ifPresent(other ->
+              warnings.add(
+                  "%s overlaps %s, and both apply where they cover the same values; withdraw one if they are the same correction"
+                      .formatted(name(edit), other.id())));
       earlier.add(edit);
     }
     return warnings;

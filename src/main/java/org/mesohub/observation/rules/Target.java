@@ -212,10 +212,8 @@ public record Target(
   /** The variables that it covers, its own first; only {@link #ALL} for that. */
   public List<String> variables() {
     return Stream.concat(Stream.of(variable), INCLUDED.getOrDefault(variable, List.of()).stream())
-        .filter(
-            id ->
-                id.equals(variable)
-                    || (includes(id) && VariableDictionary.variable(id).isPresent()))
+        .filter(id ->
+            id.equals(variable) || (includes(id) && VariableDictionary.variable(id).isPresent()))
         .distinct()
         .toList();
   }

@@ -79,11 +79,10 @@ public record Disclosure(
   public Disclosure passingOn(Disclosure owner) {
     var variables = new TreeSet<>(shown);
     variables.addAll(owner.shown);
-    variables.removeIf(
-        name ->
-            !owner.shows(name)
-                || withheld.contains(name)
-                || (Sensitivity.of(name) == Sensitivity.INDOOR && !shows(name)));
+    variables.removeIf(name ->
+        !owner.shows(name)
+            || withheld.contains(name)
+            || (Sensitivity.of(name) == Sensitivity.INDOOR && !shows(name)));
     var hidden = new TreeSet<>(withheld);
     hidden.addAll(owner.withheld);
     var names = new TreeSet<>(attributes);
@@ -147,16 +146,15 @@ public record Disclosure(
         edit.change() instanceof Change.Note note
             ? note(note, edit.isPublic())
             : change(edit.change());
-    return shownChange.map(
-        change ->
-            new Edit(
-                edit.station(),
-                edit.period(),
-                change,
-                bare.reason(),
-                bare.stamp(),
-                edit.index(),
-                edit.isPublic()));
+    return shownChange.map(change ->
+        new Edit(
+            edit.station(),
+            edit.period(),
+            change,
+            bare.reason(),
+            bare.stamp(),
+            edit.index(),
+            edit.isPublic()));
   }
 
   /** An edit without its author, and without its reason unless that is public. */

@@ -60,11 +60,8 @@ public record Dismissal(List<String> checks, List<String> variables, String aler
   public static Stream<TimeRange> periods(RecordHistory history, String check, String variable) {
     return history.notes().stream()
         .filter(note -> !note.stamp().isOfList())
-        .filter(
-            note ->
-                of((Change.Note) note.change())
-                    .filter(one -> one.covers(check, variable))
-                    .isPresent())
+        .filter(note ->
+            of((Change.Note) note.change()).filter(one -> one.covers(check, variable)).isPresent())
         .map(Edit::period);
   }
 

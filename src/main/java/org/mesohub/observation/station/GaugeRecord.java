@@ -30,13 +30,12 @@ public record GaugeRecord(
       period.attributes().keySet().stream()
           .filter(GaugeKind::isAttribute)
           .forEach(name -> kinds.computeIfAbsent(name, absent -> new TreeMap<>()));
-      kinds.forEach(
-          (name, changes) -> {
-            String text = period.attributes().getOrDefault(name, "");
-            if (changes.isEmpty() || !changes.lastEntry().getValue().equals(text)) {
-              changes.put(period.range().fromMicros(), text);
-            }
-          });
+      kinds.forEach((name, changes) -> {
+        String text = period.attributes().getOrDefault(name, "");
+        if (changes.isEmpty() || !changes.lastEntry().getValue().equals(text)) {
+          changes.put(period.range().fromMicros(), text);
+        }
+      });
     }
     List<TimeRange> dismissed =
         Dismissal.periods(history, CHECK, PlainNames.PRECIPITATION).toList();

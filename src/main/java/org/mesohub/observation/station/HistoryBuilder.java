@@ -136,14 +136,13 @@ public final class HistoryBuilder {
       Map<String, String> texts,
       boolean keepsHistory,
       TimeRange range) {
-    texts.forEach(
-        (key, text) -> {
-          Steps<String> steps = facts.computeIfAbsent(key, absent -> new Steps<>(""));
-          update(
-              steps,
-              keepsHistory && steps.varies() ? steps.gaps(range) : steps.within(range),
-              old -> text);
-        });
+    texts.forEach((key, text) -> {
+      Steps<String> steps = facts.computeIfAbsent(key, absent -> new Steps<>(""));
+      update(
+          steps,
+          keepsHistory && steps.varies() ? steps.gaps(range) : steps.within(range),
+          old -> text);
+    });
   }
 
   /** Omits the times at which the station was at another site, which has another elevation. */
@@ -155,12 +154,11 @@ public final class HistoryBuilder {
     }
     visits += parts.size();
     return parts.stream()
-        .filter(
-            part -> {
-              Description known = descriptionAt(part.fromMicros());
-              return !Period.always(known).hasPosition()
-                  || position.stream().noneMatch(field -> known.isChangedBy(site, field));
-            })
+        .filter(part -> {
+          Description known = descriptionAt(part.fromMicros());
+          return !Period.always(known).hasPosition()
+              || position.stream().noneMatch(field -> known.isChangedBy(site, field));
+        })
         .toList();
   }
 

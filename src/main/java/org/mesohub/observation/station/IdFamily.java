@@ -187,10 +187,8 @@ final class IdFamily {
     }
     // The new id of a withdrawn rename keeps no records, and no rules once a rename has found it
     // free.
-    found.removeIf(
-        node ->
-            aliases.contains(node)
-                && (edit.change() instanceof Change.Entry || node.part() != node));
+    found.removeIf(node ->
+        aliases.contains(node) && (edit.change() instanceof Change.Entry || node.part() != node));
     return found;
   }
 }

@@ -117,11 +117,10 @@ public final class JoinedHistory {
                 .anyMatch(field -> own.description().isChangedBy(theirs, field));
 
     Description shared =
-        Description.from(
-            field ->
-                (field == Field.STATUS && isRetired(other)) || (field.isCoordinate() && elsewhere)
-                    ? ""
-                    : theirs.get(field));
+        Description.from(field ->
+            (field == Field.STATUS && isRetired(other)) || (field.isCoordinate() && elsewhere)
+                ? ""
+                : theirs.get(field));
     return new Period(
         own.range(),
         own.description().orElse(shared),

@@ -76,12 +76,11 @@ final class Lineage {
    */
   Lineage listedAt(Edit line) {
     Lineage current = root().name;
-    return climb(
-        node -> {
-          Junction both = Objects.requireNonNull(node.parent).junction;
-          return node.linkedAt.test(line)
-              && (both == null || both.source != node || current.isWithin(Set.of(node)));
-        });
+    return climb(node -> {
+      Junction both = Objects.requireNonNull(node.parent).junction;
+      return node.linkedAt.test(line)
+          && (both == null || both.source != node || current.isWithin(Set.of(node)));
+    });
   }
 
   /** The first id of the station that it belonged to before any join; a join is its own part. */

@@ -65,11 +65,10 @@ public record RecordHistory(List<Period> periods, List<Edit> notes, List<String>
       // An elevation belongs to its position, and a status to its period.
       Description before = known;
       known =
-          Description.from(
-              field ->
-                  field == Field.STATUS || (located && field.isCoordinate())
-                      ? before.get(field)
-                      : filled.get(field));
+          Description.from(field ->
+              field == Field.STATUS || (located && field.isCoordinate())
+                  ? before.get(field)
+                  : filled.get(field));
     }
     return known;
   }

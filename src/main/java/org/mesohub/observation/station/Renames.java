@@ -116,27 +116,25 @@ public final class Renames {
   private void add(IdFamily family) {
     conflicts.addAll(family.conflicts);
     var byRoot = new HashMap<Lineage, List<StoredId>>();
-    family.uses.forEach(
-        (id, nodes) -> {
-          families.put(id, family);
-          if (nodes.size() > 1) {
-            released.add(id);
-          }
-          for (Lineage node : nodes) {
-            Lineage root = node.root();
-            List<StoredId> stored = byRoot.computeIfAbsent(root, absent -> new ArrayList<>());
-            stored.add(root.name == node ? 0 : stored.size(), node.rows);
-          }
-        });
-    byRoot.forEach(
-        (root, stored) -> {
-          List<StationKey> ids =
-              stored.stream().filter(one -> !one.isReleased()).map(StoredId::id).toList();
-          if (stored.size() > 1 || released.contains(ids.get(0))) {
-            var station = new Station(ids, List.copyOf(stored), root.junction != null);
-            ids.forEach(id -> byName.put(id, station));
-          }
-        });
+    family.uses.forEach((id, nodes) -> {
+      families.put(id, family);
+      if (nodes.size() > 1) {
+        released.add(id);
+      }
+      for (Lineage node : nodes) {
+        Lineage root = node.root();
+        List<StoredId> stored = byRoot.computeIfAbsent(root, absent -> new ArrayList<>());
+        stored.add(root.name == node ? 0 : stored.size(), node.rows);
+      }
+    });
+    byRoot.forEach((root, stored) -> {
+      List<StationKey> ids =
+          stored.stream().filter(one -> !one.isReleased()).map(StoredId::id).toList();
+      if (stored.size() > 1 || released.contains(ids.get(0))) {
+        var station = new Station(ids, List.copyOf(stored), root.junction != null);
+        ids.forEach(id -> byName.put(id, station));
+      }
+    });
   }
 
   public boolean isEmpty() {

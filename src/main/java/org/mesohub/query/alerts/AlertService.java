@@ -163,16 +163,15 @@ public final class AlertService implements Alerts {
 
   /** Replaces the configured rules. Those that keep their name keep their state. */
   public void reload(AlertSettings next) {
-    thread.execute(
-        () -> {
-          ruleSet.configured.rules().forEach(rule -> removed.add(rule.name()));
-          ruleSet = new RuleSet(next, ruleSet.stored);
-          next.warnings().forEach(LOG::warn);
-          removed.removeIf(ruleSet::isConfigured);
-          dropped.clear();
-          outbox.retryNow();
-          publish();
-        });
+    thread.execute(() -> {
+      ruleSet.configured.rules().forEach(rule -> removed.add(rule.name()));
+      ruleSet = new RuleSet(next, ruleSet.stored);
+      next.warnings().forEach(LOG::warn);
+      removed.removeIf(ruleSet::isConfigured);
+      dropped.clear();
+      outbox.retryNow();
+      publish();
+    });
   }
 
   @Override
@@ -462,32 +461,26 @@ public final class AlertService implements Alerts {
     Promise<Void> noted = Promise.promise();
     deliveries.add(noted.future());
     Courier courier = courier();
-    context.runOnContext(
-        started ->
-            courier
-                .send(attempt)
-                .onSuccess(
-                    results -> {
-                      if (!thread.isShutdown()) {
-                        thread.execute(() -> finish(attempt.message(), results, noted));
-                      }
-                    }));
+    context.runOnContext(started ->
+        courier
+            .send(attempt)
+            .onSuccess(results -> {
+              if (!thread.isShutdown()) {
+                thread.execute(() -> finish(attempt.message(), results, noted));
+              }
+            }));
   }
 
   private void finish(AlertMessage message, Map<Destination, Result> results, Promise<Void> noted) {
-    results.forEach(
-        (to, result) -> {
-          String failure = result.failure();
-          outbox.finish(message, to, result, time.elapsed());
-          metrics.deliveries(to.channel(), failure.isEmpty()).increment();
-          if (!failure.isEmpty() && !failure.equals(message.getFailuresOrDefault(to.key(), ""))) {
-            LOG.warn(
-                "alert {}: delivery to {} failed and is retried: {}",
-                message.getAlert(),
-                to,
-                failure);
-          }
-        });
+    results.forEach((to, result) -> {
+      String failure = result.failure();
+      outbox.finish(message, to, result, time.elapsed());
+      metrics.deliveries(to.channel(), failure.isEmpty()).increment();
+      if (!failure.isEmpty() && !failure.equals(message.getFailuresOrDefault(to.key(), ""))) {
+        LOG.warn(
+            "alert {}: delivery to {} failed and is retried: {}", message.getAlert(), to, failure);
+      }
+    });
     if (parts.isLeader().getAsBoolean()) {
       deliver();
       publish();

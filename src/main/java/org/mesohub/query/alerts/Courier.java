@@ -65,31 +65,28 @@ record Courier(Vertx vertx, MessageText text, @Nullable MailServer server, Proxi
     AlertMessage message = attempt.message();
     Destination first = attempt.destinations().get(0);
     return send(message, attempt.destinations())
-        .compose(
-            results -> {
-              if (message.getStationsCount() <= SHORT_FORM_STATIONS
-                  || first.expiresAlerts()
-                  || !results.values().stream()
-                      .allMatch(one -> one.refused() && one.pauseS() == 0)) {
-                return Future.succeededFuture(results);
-              }
-              var few = message.getStationsList().subList(0, SHORT_FORM_STATIONS);
-              return send(
-                  message.toBuilder().clearStations().addAllStations(few).build(),
-                  attempt.destinations());
-            });
+        .compose(results -> {
+          if (message.getStationsCount() <= SHORT_FORM_STATIONS
+              || first.expiresAlerts()
+              || !results.values().stream().allMatch(one -> one.refused() && one.pauseS() == 0)) {
+            return Future.succeededFuture(results);
+          }
+          var few = message.getStationsList().subList(0, SHORT_FORM_STATIONS);
+          return send(
+              message.toBuilder().clearStations().addAllStations(few).build(),
+              attempt.destinations());
+        });
   }
 
   private Future<Map<Destination, Result>> send(AlertMessage message, List<Destination> all) {
     Webhook webhook = all.get(0).webhook();
     Future<Function<Destination, Result>> sent =
-        Futures.attempt(
-            () ->
-                webhook != null
-                    ? post(message, webhook).map(result -> to -> result)
-                    : server != null
-                        ? mail(message, all, server)
-                        : Future.succeededFuture(to -> Result.of(AlertSettings.NO_MAIL_SERVER)));
+        Futures.attempt(() ->
+            webhook != null
+                ? post(message, webhook).map(result -> to -> result)
+                : server != null
+                    ? mail(message, all, server)
+                    : Future.succeededFuture(to -> Result.of(AlertSettings.NO_MAIL_SERVER)));
     return sent.recover(
             e -> Future.succeededFuture(to -> describe(e, webhook == null ? server : null)))
         .map(result -> all.stream().collect(Collectors.toMap(to -> to, result)));
@@ -140,28 +137,26 @@ record Courier(Vertx vertx, MessageText text, @Nullable MailServer server, Proxi
     Buffer body = Buffer.buffer();
     response
         .exceptionHandler(cutShort -> {})
-        .handler(
-            part -> {
-              if (body.appendBuffer(part).length() > RESPONSE_BYTES_MAX) {
-                response.request().connection().close();
-              }
-            });
+        .handler(part -> {
+          if (body.appendBuffer(part).length() > RESPONSE_BYTES_MAX) {
+            response.request().connection().close();
+          }
+        });
     return response
         .end()
         .otherwiseEmpty()
-        .map(
-            ended -> {
-              String cause =
-                  status / 100 == 3
-                      ? "; redirects are not followed"
-                      : body.length() == 0 ? "" : ": " + withoutSecrets(body.toString(), url);
-              return status / 100 == 2
-                  ? Result.of("")
-                  : new Result(
-                      MessageText.inert("HTTP status " + status + cause),
-                      status / 100 == 4 && !UNAVAILABLE.contains(status),
-                      retryAfter(response));
-            });
+        .map(ended -> {
+          String cause =
+              status / 100 == 3
+                  ? "; redirects are not followed"
+                  : body.length() == 0 ? "" : ": " + withoutSecrets(body.toString(), url);
+          return status / 100 == 2
+              ? Result.of("")
+              : new Result(
+                  MessageText.inert("HTTP status " + status + cause),
+                  status / 100 == 4 && !UNAVAILABLE.contains(status),
+                  retryAfter(response));
+        });
   }
 
   /** Any word of a URL may be its secret, and an error page may quote it in another encoding. */
@@ -233,12 +228,11 @@ record Courier(Vertx vertx, MessageText text, @Nullable MailServer server, Proxi
         .sendMail(mail)
         .timeout(TIMEOUT_S, SECONDS)
         .andThen(done -> client.close())
-        .map(
-            result ->
-                to ->
-                    result.getRecipients().contains(to.key())
-                        ? Result.of("")
-                        : Result.of("mail server " + server + ": the recipient was refused"));
+        .map(result ->
+            to ->
+                result.getRecipients().contains(to.key())
+                    ? Result.of("")
+                    : Result.of("mail server " + server + ": the recipient was refused"));
   }
 
   /**

@@ -166,10 +166,8 @@ final class Evaluator {
     var failures = new TreeMap<>(unlisted(gone, selection, round));
     covered.stream()
         .filter(one -> one.unreadable() && !down.contains(one.cluster()))
-        .forEach(
-            one ->
-                failures.put(
-                    one.station(), "its last rows cannot be read, see 'mesohub overview'"));
+        .forEach(one ->
+            failures.put(one.station(), "its last rows cannot be read, see 'mesohub overview'"));
     if (values != null) {
       failures.putAll(values.failures);
     }
@@ -276,10 +274,8 @@ final class Evaluator {
         TimeRange.ALL,
         rule.stations().stream()
             .map(StationSelector::parse)
-            .flatMap(
-                one ->
-                    meanings(one.network())
-                        .map(network -> new StationSelector(network, one.station())))
+            .flatMap(one ->
+                meanings(one.network()).map(network -> new StationSelector(network, one.station())))
             .toList(),
         rule.networks().stream().flatMap(this::meanings).collect(Collectors.toSet()),
         null,

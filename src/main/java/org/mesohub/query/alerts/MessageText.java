@@ -85,12 +85,9 @@ record MessageText(String cluster, String site) {
   /** A condition with the label of its variable and the symbol of its unit. */
   private static String everyday(String when) {
     return WORD.matcher(when)
-        .replaceAll(
-            word ->
-                Matcher.quoteReplacement(
-                    word.start() == 0
-                        ? Wording.label(word.group())
-                        : UnitSymbols.of(word.group())));
+        .replaceAll(word ->
+            Matcher.quoteReplacement(
+                word.start() == 0 ? Wording.label(word.group()) : UnitSymbols.of(word.group())));
   }
 
   static String join(List<Line> lines, UnaryOperator<String> escape) {

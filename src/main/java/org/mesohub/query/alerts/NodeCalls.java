@@ -23,9 +23,8 @@ record NodeCalls(Context context) {
 
   <T> T await(Supplier<Future<T>> call) {
     var result = new CompletableFuture<T>();
-    context.runOnContext(
-        started ->
-            Futures.attempt(call).onComplete(result::complete, result::completeExceptionally));
+    context.runOnContext(started ->
+        Futures.attempt(call).onComplete(result::complete, result::completeExceptionally));
     return result.orTimeout(TIMEOUT_S, TimeUnit.SECONDS).join();
   }
 
@@ -40,11 +39,9 @@ record NodeCalls(Context context) {
                 e.getCause() instanceof ApiException api
                     ? Isolation.concernsStations(api)
                     : !(e.getCause() instanceof TimeoutException))
-        .forEach(
-            (station, e) ->
-                causes.put(
-                    station,
-                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage())));
+        .forEach((station, e) ->
+            causes.put(
+                station, String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage())));
     return causes;
   }
 }

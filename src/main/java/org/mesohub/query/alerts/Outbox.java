@@ -90,25 +90,23 @@ final class Outbox {
     pauses.values().removeIf(end -> end <= elapsed);
     lastEntries.keySet().retainAll(ledgers.keySet().stream().map(Rule::name).toList());
     var oldest = new LinkedHashMap<Destination, AlertMessage>();
-    ledgers.forEach(
-        (rule, ledger) -> {
-          for (Destination to : Destination.of(rule)) {
-            AlertMessage next = isReady(to, elapsed) ? next(rule, ledger, to) : null;
-            if (next != null) {
-              oldest.merge(to, next, (a, b) -> b.getTimeUs() < a.getTimeUs() ? b : a);
-            }
-          }
-        });
+    ledgers.forEach((rule, ledger) -> {
+      for (Destination to : Destination.of(rule)) {
+        AlertMessage next = isReady(to, elapsed) ? next(rule, ledger, to) : null;
+        if (next != null) {
+          oldest.merge(to, next, (a, b) -> b.getTimeUs() < a.getTimeUs() ? b : a);
+        }
+      }
+    });
     inFlight.addAll(oldest.keySet());
     passing.retainAll(inFlight);
     var attempts = new LinkedHashMap<List<?>, Attempt>();
-    oldest.forEach(
-        (to, message) ->
-            attempts
-                .computeIfAbsent(
-                    List.of(to.channel(), message), key -> new Attempt(message, new ArrayList<>()))
-                .destinations()
-                .add(to));
+    oldest.forEach((to, message) ->
+        attempts
+            .computeIfAbsent(
+                List.of(to.channel(), message), key -> new Attempt(message, new ArrayList<>()))
+            .destinations()
+            .add(to));
     return List.copyOf(attempts.values());
   }
 

@@ -39,14 +39,13 @@ final class PeerOutages {
     var changed = new ArrayList<AlertStation>();
     ledger
         .firing()
-        .forEach(
-            (key, since) -> {
-              if (isPeer(key) && !facts.down().contains(key.station())) {
-                outages.put(key.station(), new TimeRange(since, now));
-                firing.remove(key);
-                changed.add(entry(key.station(), "responds again, or is no longer watched"));
-              }
-            });
+        .forEach((key, since) -> {
+          if (isPeer(key) && !facts.down().contains(key.station())) {
+            outages.put(key.station(), new TimeRange(since, now));
+            firing.remove(key);
+            changed.add(entry(key.station(), "responds again, or is no longer watched"));
+          }
+        });
     boolean fires = changed.isEmpty();
     noticed.keySet().retainAll(facts.down());
     for (String cluster : facts.down()) {

@@ -123,10 +123,8 @@ final class Replay {
       var named = Evaluator.named(List.copyOf(group.keySet()));
       for (var info :
           calls
-              .await(
-                  () ->
-                      ReadContext.of(parts.node(), Notices.acceptingFailures())
-                          .readableStations(named))
+              .await(() ->
+                  ReadContext.of(parts.node(), Notices.acceptingFailures()).readableStations(named))
               .stations()) {
         if (Maintenance.endMicros(info.history(), to) > from && group.containsKey(info.key())) {
           read(List.of(group.remove(info.key())), info.history());

@@ -37,9 +37,8 @@ final class ReportedSuspects {
 
   AlertProgress toProto() {
     var stored = AlertProgress.newBuilder();
-    variables.forEach(
-        (key, ids) ->
-            stored.addSuspects(AlertLedger.entry(key, 0).setDetail(String.join("\n", ids))));
+    variables.forEach((key, ids) ->
+        stored.addSuspects(AlertLedger.entry(key, 0).setDetail(String.join("\n", ids))));
     return stored.build();
   }
 }

@@ -175,12 +175,11 @@ final class RuleMachine {
   /** The start of each alert that is firing or waits for its message, by current id. */
   Map<StationKey, Long> starts(AlertLedger ledger, UnaryOperator<StationKey> currentId) {
     var starts = renamed(ledger, currentId).firingStations();
-    candidates.forEach(
-        (key, one) -> {
-          if (one.fires()) {
-            starts.putIfAbsent(key, one.change().since());
-          }
-        });
+    candidates.forEach((key, one) -> {
+      if (one.fires()) {
+        starts.putIfAbsent(key, one.change().since());
+      }
+    });
     return starts;
   }
 
@@ -245,13 +244,12 @@ final class RuleMachine {
       next.put(
           key, ended(key, facts.elapsed(), own.contains(key) ? "retired or deleted" : VANISHED));
     }
-    next.replaceAll(
-        (key, one) -> {
-          Candidate before = candidates.get(key);
-          return before != null && before.fires() == one.fires() && before.dueAt() < one.dueAt()
-              ? new Candidate(before.dueAt(), one.change())
-              : one;
-        });
+    next.replaceAll((key, one) -> {
+      Candidate before = candidates.get(key);
+      return before != null && before.fires() == one.fires() && before.dueAt() < one.dueAt()
+          ? new Candidate(before.dueAt(), one.change())
+          : one;
+    });
     return next;
   }
 
@@ -274,8 +272,7 @@ final class RuleMachine {
     LongSummaryStatistics reports =
         due.values().stream().mapToLong(one -> one.change().since()).summaryStatistics();
     // The wait at most doubles the time from the first station's last report to its message.
-    long waitMax =
-        Math.clamp(facts.now() - waited - reports.getMin(), PAUSE_MIN, SILENT_BATCH_MAX);
+    long waitMax = Math.clamp(facts.now() - waited - reports.getMin(), PAUSE_MIN, SILENT_BATCH_MAX);
     if (waited >= waitMax) {
       return true;
     }
@@ -286,18 +283,16 @@ final class RuleMachine {
     long deadline = facts.now() + waitMax - waited;
     return pause >= PAUSE_MIN
         && facts.stations().stream()
-            .noneMatch(
-                other ->
-                    Math.abs(other.lastMicros() - lastReport)
-                            <= Math.max(other.intervalMicros(), PAUSE_MAX)
-                        && facts.now() - other.lastMicros()
-                            > Math.max(other.intervalMicros(), quietMin)
-                        && !Judge.isSilent(rule, other, facts.now())
-                        && Judge.isSilent(rule, other, deadline)
-                        && !other.unreadable()
-                        && !other.inMaintenance(deadline)
-                        && !ledger.firing().containsKey(other.station())
-                        && facts.covered().test(other.station()));
+            .noneMatch(other ->
+                Math.abs(other.lastMicros() - lastReport)
+                        <= Math.max(other.intervalMicros(), PAUSE_MAX)
+                    && facts.now() - other.lastMicros() > Math.max(other.intervalMicros(), quietMin)
+                    && !Judge.isSilent(rule, other, facts.now())
+                    && Judge.isSilent(rule, other, deadline)
+                    && !other.unreadable()
+                    && !other.inMaintenance(deadline)
+                    && !ledger.firing().containsKey(other.station())
+                    && facts.covered().test(other.station()));
   }
 
   private AlertLedger announce(
@@ -308,15 +303,14 @@ final class RuleMachine {
       long now) {
     var firing = new TreeMap<>(ledger.firing());
     var stations = new ArrayList<AlertStation>();
-    due.forEach(
-        (key, one) -> {
-          stations.add(one.change().entry());
-          if (fires) {
-            firing.put(key, one.change().since());
-          } else {
-            firing.remove(key);
-          }
-        });
+    due.forEach((key, one) -> {
+      stations.add(one.change().entry());
+      if (fires) {
+        firing.put(key, one.change().since());
+      } else {
+        firing.remove(key);
+      }
+    });
     return new AlertLedger(
             subject(rule), ledger.sequence(), firing, ledger.outbox(), ledger.progress())
         .adding(cluster, message(rule, fires ? FIRING : RESOLVED, now), stations);

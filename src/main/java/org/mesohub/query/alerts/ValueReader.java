@@ -141,15 +141,14 @@ final class ValueReader {
     var groups = new HashMap<Long, List<StationKey>>();
     ValueReader totals =
         before != null && !rule.window().isZero() && before.rule.equals(rule) ? before : null;
-    covered.forEach(
-        (key, station) -> {
-          if (totals != null && totals.isSettled(station)) {
-            readings.computeIfAbsent(key, totals.readings::get);
-          } else {
-            long lookBack = Judge.lookBack(rule, station, position.progress(), now);
-            groups.computeIfAbsent(lookBack, absent -> new ArrayList<>()).add(key);
-          }
-        });
+    covered.forEach((key, station) -> {
+      if (totals != null && totals.isSettled(station)) {
+        readings.computeIfAbsent(key, totals.readings::get);
+      } else {
+        long lookBack = Judge.lookBack(rule, station, position.progress(), now);
+        groups.computeIfAbsent(lookBack, absent -> new ArrayList<>()).add(key);
+      }
+    });
     groups.remove(0L);
     groups.forEach(
         (lookBack, group) -> readings.putAll(read(group, now - lookBack, now + AHEAD_MICROS)));
@@ -172,34 +171,31 @@ final class ValueReader {
    */
   void findWithdrawn(Map<StationKey, Long> starts) {
     var byDay = new HashMap<Day, Map<StationKey, Long>>();
-    starts.forEach(
-        (key, start) -> {
-          Reading last = readings.get(key);
-          if (covered.containsKey(key) && (last == null || !last.holds())) {
-            byDay.computeIfAbsent(Day.of(start), absent -> new HashMap<>()).put(key, start);
-          }
-        });
-    byDay.forEach(
-        (day, open) -> {
-          removeSupported(open, readings);
-          removeSupported(open, read(open.keySet(), day.startMicros(), day.endMicros()));
-          if (day.endMicros() < now + AHEAD_MICROS) {
-            removeSupported(open, read(open.keySet(), day.endMicros(), now + AHEAD_MICROS));
-          }
-          withdrawn.addAll(open.keySet());
-        });
+    starts.forEach((key, start) -> {
+      Reading last = readings.get(key);
+      if (covered.containsKey(key) && (last == null || !last.holds())) {
+        byDay.computeIfAbsent(Day.of(start), absent -> new HashMap<>()).put(key, start);
+      }
+    });
+    byDay.forEach((day, open) -> {
+      removeSupported(open, readings);
+      removeSupported(open, read(open.keySet(), day.startMicros(), day.endMicros()));
+      if (day.endMicros() < now + AHEAD_MICROS) {
+        removeSupported(open, read(open.keySet(), day.endMicros(), now + AHEAD_MICROS));
+      }
+      withdrawn.addAll(open.keySet());
+    });
   }
 
   /** An unknown value may support an alert too. */
   private void removeSupported(Map<StationKey, Long> starts, Map<StationKey, Reading> found) {
     starts
         .entrySet()
-        .removeIf(
-            start -> {
-              Reading reading = found.get(start.getKey());
-              return failures.containsKey(start.getKey())
-                  || (reading != null && reading.heldMicros() >= start.getValue());
-            });
+        .removeIf(start -> {
+          Reading reading = found.get(start.getKey());
+          return failures.containsKey(start.getKey())
+              || (reading != null && reading.heldMicros() >= start.getValue());
+        });
   }
 
   /** Passes a period to the position's replay. */
@@ -229,12 +225,11 @@ final class ValueReader {
                 some.forEach(key -> stations.put(key, covered.get(key)));
                 var latest = new HashMap<StationKey, Reading>();
                 return query(new TimeRange(from, to), stations, latest)
-                    .map(
-                        done -> {
-                          latest.keySet().removeIf(key -> INCOMPLETE.equals(failures.get(key)));
-                          found.putAll(latest);
-                          return found;
-                        });
+                    .map(done -> {
+                      latest.keySet().removeIf(key -> INCOMPLETE.equals(failures.get(key)));
+                      found.putAll(latest);
+                      return found;
+                    });
               }));
     }
     return found;
@@ -255,13 +250,12 @@ final class ValueReader {
             .reaching(own ? Reach.LOCAL : new Reach(Scope.AUTO, System.nanoTime() + PEER_NANOS));
     Runnable release = source.hold();
     return Futures.attempt(() -> read(source, range, named, stations, latest))
-        .andThen(
-            read -> {
-              release.run();
-              if (notices.failures().stream().anyMatch(peer -> !down.contains(peer.cluster()))) {
-                stations.keySet().forEach(key -> failures.put(key, INCOMPLETE));
-              }
-            });
+        .andThen(read -> {
+          release.run();
+          if (notices.failures().stream().anyMatch(peer -> !down.contains(peer.cluster()))) {
+            stations.keySet().forEach(key -> failures.put(key, INCOMPLETE));
+          }
+        });
   }
 
   private Future<Void> read(
@@ -287,28 +281,27 @@ final class ValueReader {
     List<Derived> derived = Derived.testedBy(asked).stream().toList();
     return StoredNames.resolveConditions(
             source, Query.of(rows.filteredBy(null, List.of(tested))), derived)
-        .transform(
-            resolved -> {
-              if (resolved.failed()) {
-                // No row of these stations has a column of that name.
-                return resolved.cause() instanceof ApiException e
-                        && e.reason() == ApiException.Reason.INVALID
-                        && VariableNames.common(asked.variable()).isEmpty()
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(resolved.cause());
-              }
-              Condition condition = resolved.result().selection().where().get(0);
-              Query query =
-                  Query.builder(rows)
-                      .variables(variables(condition, derived))
-                      .quality(Quality.REMOVE)
-                      .rules(RuleMode.WITHOUT_BAD)
-                      .build();
-              return fold(
-                  table(source, query, derived),
-                  stations,
-                  new Readings(position, condition, stations, latest)::rows);
-            });
+        .transform(resolved -> {
+          if (resolved.failed()) {
+            // No row of these stations has a column of that name.
+            return resolved.cause() instanceof ApiException e
+                    && e.reason() == ApiException.Reason.INVALID
+                    && VariableNames.common(asked.variable()).isEmpty()
+                ? Future.succeededFuture()
+                : Future.failedFuture(resolved.cause());
+          }
+          Condition condition = resolved.result().selection().where().get(0);
+          Query query =
+              Query.builder(rows)
+                  .variables(variables(condition, derived))
+                  .quality(Quality.REMOVE)
+                  .rules(RuleMode.WITHOUT_BAD)
+                  .build();
+          return fold(
+              table(source, query, derived),
+              stations,
+              new Readings(position, condition, stations, latest)::rows);
+        });
   }
 
   /** The query has no condition: {@link Readings} tests the rule's own, in the rule's unit. */
@@ -333,19 +326,17 @@ final class ValueReader {
             key -> stations.containsKey(key) ? stations.get(key).gauges() : GaugeRecord.NONE);
     Query query = totals.query();
     return RainReads.of(source, query)
-        .compose(
-            earlier ->
-                fold(table(source, query, List.of()).map(earlier::before), stations, totals::rows))
-        .compose(
-            read ->
-                calls
-                    .context()
-                    .executeBlocking(
-                        () -> {
-                          new Readings(position, asked, stations, latest).add(totals);
-                          return latest;
-                        },
-                        false))
+        .compose(earlier ->
+            fold(table(source, query, List.of()).map(earlier::before), stations, totals::rows))
+        .compose(read ->
+            calls
+                .context()
+                .executeBlocking(
+                    () -> {
+                      new Readings(position, asked, stations, latest).add(totals);
+                      return latest;
+                    },
+                    false))
         .mapEmpty();
   }
 

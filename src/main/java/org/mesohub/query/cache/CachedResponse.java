@@ -75,14 +75,13 @@ final class CachedResponse implements Pages {
     onLost.run();
     return compute
         .apply(new Position(true, rows))
-        .compose(
-            computed -> {
-              rest = computed;
-              if (closed) {
-                computed.close();
-              }
-              return computed.next();
-            });
+        .compose(computed -> {
+          rest = computed;
+          if (closed) {
+            computed.close();
+          }
+          return computed.next();
+        });
   }
 
   @Override

@@ -63,15 +63,14 @@ final class CachingResponse implements Pages {
   public Future<@Nullable Page> next() {
     return pages
         .next()
-        .map(
-            page -> {
-              if (recording && page == null) {
-                finish();
-              } else if (recording && page != null) {
-                add(page);
-              }
-              return page;
-            })
+        .map(page -> {
+          if (recording && page == null) {
+            finish();
+          } else if (recording && page != null) {
+            add(page);
+          }
+          return page;
+        })
         .onFailure(failure -> drop());
   }
 

@@ -18,17 +18,15 @@ public final class LayeredParts implements PartStore {
   @Override
   public Future<byte @Nullable []> get(String key) {
     return near.get(key)
-        .compose(
-            part ->
-                part != null
-                    ? Future.succeededFuture(part)
-                    : far.get(key)
-                        .onSuccess(
-                            fetched -> {
-                              if (fetched != null) {
-                                near.put(key, fetched);
-                              }
-                            }));
+        .compose(part ->
+            part != null
+                ? Future.succeededFuture(part)
+                : far.get(key)
+                    .onSuccess(fetched -> {
+                      if (fetched != null) {
+                        near.put(key, fetched);
+                      }
+                    }));
   }
 
   @Override

@@ -102,15 +102,14 @@ public final class MemcachedParts implements PartStore {
     Promise<@Nullable T> promise =
         Vertx.currentContext() instanceof ContextInternal own ? own.promise() : Promise.promise();
     try {
-      threads.execute(
-          () -> {
-            T answer = null;
-            try {
-              answer = call.get();
-            } finally {
-              promise.complete(answer);
-            }
-          });
+      threads.execute(() -> {
+        T answer = null;
+        try {
+          answer = call.get();
+        } finally {
+          promise.complete(answer);
+        }
+      });
     } catch (RejectedExecutionException e) {
       promise.complete(null);
     }

@@ -223,10 +223,8 @@ final class MemcachedServer {
     breaker.failed(System.nanoTime());
     problem()
         .filter(problem -> !silent.getAndSet(true))
-        .ifPresent(
-            problem ->
-                LOG.warn(
-                    "{}; queries are recomputed until it does: {}", problem, cause.toString()));
+        .ifPresent(problem ->
+            LOG.warn("{}; queries are recomputed until it does: {}", problem, cause.toString()));
   }
 
   private synchronized MemcachedClient connected() throws IOException {

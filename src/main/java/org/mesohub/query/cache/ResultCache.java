@@ -279,35 +279,28 @@ public final class ResultCache {
     long begunNanos = System.nanoTime();
     return parts
         .get(CachingResponse.key(key, 0))
-        .compose(
-            part -> {
-              if (taken.get() == DONE) {
-                return Future.failedFuture(ApiException.unavailable("the request was cancelled"));
-              }
-              boolean isBroken = broken.asMap().remove(key) != null;
-              if (part == null || isBroken) {
-                return make(read)
-                    .map(
-                        pages ->
-                            new CachingResponse(
-                                pages,
-                                parts,
-                                key,
-                                settings.answerBytesMax(),
-                                () -> isFrequent(key),
-                                null));
-              }
-              CachePart first = CachePart.decode(part);
-              long bytes = first.last() ? part.length : 2L * PartStore.PART_BYTES_MAX;
-              return take(bytes, taken)
-                  ? replay(
-                      key,
-                      first,
-                      number -> parts.get(CachingResponse.key(key, number)),
-                      read,
-                      begunNanos)
-                  : make(read); // in turn with all others that are made
-            });
+        .compose(part -> {
+          if (taken.get() == DONE) {
+            return Future.failedFuture(ApiException.unavailable("the request was cancelled"));
+          }
+          boolean isBroken = broken.asMap().remove(key) != null;
+          if (part == null || isBroken) {
+            return make(read)
+                .map(pages ->
+                    new CachingResponse(
+                        pages, parts, key, settings.answerBytesMax(), () -> isFrequent(key), null));
+          }
+          CachePart first = CachePart.decode(part);
+          long bytes = first.last() ? part.length : 2L * PartStore.PART_BYTES_MAX;
+          return take(bytes, taken)
+              ? replay(
+                  key,
+                  first,
+                  number -> parts.get(CachingResponse.key(key, number)),
+                  read,
+                  begunNanos)
+              : make(read); // in turn with all others that are made
+        });
   }
 
   /** As {@link #find}, for a result of peers. */
@@ -321,34 +314,32 @@ public final class ResultCache {
     return new ValidatedLookup(
             parts, validator, tag -> key(AnswerName.lasting(tag), key), bytes -> take(bytes, taken))
         .find()
-        .compose(
-            found -> {
-              if (taken.get() == DONE) {
-                return Future.failedFuture(ApiException.unavailable("the request was cancelled"));
-              }
-              List<byte[]> all = found.parts();
-              if (!all.isEmpty()) {
-                return replay(
-                    key,
-                    CachePart.decode(all.get(0)),
-                    number -> Future.succeededFuture(all.get((int) number)),
-                    read,
-                    begunNanos);
-              }
-              giveBack(taken);
-              return found.key().isEmpty()
-                  ? make(read)
-                  : make(read)
-                      .map(
-                          pages ->
-                              new CachingResponse(
-                                  pages,
-                                  parts,
-                                  found.key(),
-                                  settings.answerBytesMax(),
-                                  () -> isFrequent(key),
-                                  validator));
-            });
+        .compose(found -> {
+          if (taken.get() == DONE) {
+            return Future.failedFuture(ApiException.unavailable("the request was cancelled"));
+          }
+          List<byte[]> all = found.parts();
+          if (!all.isEmpty()) {
+            return replay(
+                key,
+                CachePart.decode(all.get(0)),
+                number -> Future.succeededFuture(all.get((int) number)),
+                read,
+                begunNanos);
+          }
+          giveBack(taken);
+          return found.key().isEmpty()
+              ? make(read)
+              : make(read)
+                  .map(pages ->
+                      new CachingResponse(
+                          pages,
+                          parts,
+                          found.key(),
+                          settings.answerBytesMax(),
+                          () -> isFrequent(key),
+                          validator));
+        });
   }
 
   /** Charges cached bytes to one response; without room, releases all that it has taken. */

@@ -370,14 +370,13 @@ final class SingleFlight {
                     + " requests; try again"));
       }
       return read.compute(new Position(at > 0, rows))
-          .compose(
-              computed -> {
-                rest = computed;
-                if (done) {
-                  computed.close();
-                }
-                return computed.next();
-              });
+          .compose(computed -> {
+            rest = computed;
+            if (done) {
+              computed.close();
+            }
+            return computed.next();
+          });
     }
 
     @Override

@@ -70,9 +70,8 @@ public final class FederatedStationCache {
     long startedBefore = listings();
     return context
         .peerVersions(true)
-        .compose(
-            versions ->
-                context.version().compose(own -> snapshot(startedBefore, versions, own.epoch())))
+        .compose(versions ->
+            context.version().compose(own -> snapshot(startedBefore, versions, own.epoch())))
         .map(Snapshot::stations);
   }
 
@@ -106,10 +105,9 @@ public final class FederatedStationCache {
   private Future<Listed<StationInfo>> list() {
     ReadContext all = context.aside(Notices.acceptingFailures()).reaching(reach);
     return all.listStations(Selection.ALL)
-        .recover(
-            e ->
-                ApiException.isCorrupt(e)
-                    ? all.skippingDamage().listStations(Selection.ALL)
-                    : Future.failedFuture(e));
+        .recover(e ->
+            ApiException.isCorrupt(e)
+                ? all.skippingDamage().listStations(Selection.ALL)
+                : Future.failedFuture(e));
   }
 }

@@ -28,24 +28,22 @@ public final class PartnerHistories {
       ReadContext context, Selection named, SortedMap<StationKey, RecordHistory> stored) {
     ReadContext all = context.within(Scope.AUTO);
     return all.hasPeers()
-        .compose(
-            any ->
-                any
-                    ? all.select(named, 0).compose(selected -> ofPartners(all, selected))
-                    : Future.succeededFuture(List.<StationInfo>of()))
-        .map(
-            listed -> {
-              if (!isAnswered(all.notices()) && !isStored(all.canonical(named), stored)) {
-                throw ApiException.unavailable(
-                    "stations: a partner that may have one of them did not respond, or does not share its network; try again, or use scope local");
-              }
-              var histories = new TreeMap<>(stored);
-              listed.stream()
-                  .filter(one -> QualifiedName.isQualified(one.key().network()))
-                  .filter(one -> !one.history().equals(RecordHistory.NONE))
-                  .forEach(one -> histories.put(one.key(), one.history()));
-              return histories;
-            });
+        .compose(any ->
+            any
+                ? all.select(named, 0).compose(selected -> ofPartners(all, selected))
+                : Future.succeededFuture(List.<StationInfo>of()))
+        .map(listed -> {
+          if (!isAnswered(all.notices()) && !isStored(all.canonical(named), stored)) {
+            throw ApiException.unavailable(
+                "stations: a partner that may have one of them did not respond, or does not share its network; try again, or use scope local");
+          }
+          var histories = new TreeMap<>(stored);
+          listed.stream()
+              .filter(one -> QualifiedName.isQualified(one.key().network()))
+              .filter(one -> !one.history().equals(RecordHistory.NONE))
+              .forEach(one -> histories.put(one.key(), one.history()));
+          return histories;
+        });
   }
 
   private static Future<List<StationInfo>> ofPartners(ReadContext context, Selected selected) {
@@ -62,11 +60,10 @@ public final class PartnerHistories {
   private static boolean isStored(Selection named, SortedMap<StationKey, RecordHistory> stored) {
     List<StationKey> ids =
         stored.entrySet().stream()
-            .flatMap(
-                one ->
-                    Stream.concat(
-                            Stream.of(one.getKey().station()), one.getValue().formerIds().stream())
-                        .map(id -> new StationKey(one.getKey().network(), id)))
+            .flatMap(one ->
+                Stream.concat(
+                        Stream.of(one.getKey().station()), one.getValue().formerIds().stream())
+                    .map(id -> new StationKey(one.getKey().network(), id)))
             .toList();
     return named.stations().stream().allMatch(station -> ids.stream().anyMatch(station::matches));
   }

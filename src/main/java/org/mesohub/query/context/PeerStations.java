@@ -118,10 +118,9 @@ public final class PeerStations {
             .filter(visible.and(network -> !QualifiedName.isQualified(network)))
             .collect(Collectors.toCollection(TreeSet::new));
     boolean isLong = (long) ids * joint.size() > NAMES_MAX;
-    joint.removeIf(
-        network ->
-            holders(network).noneMatch(held -> mayHold(held, network, id))
-                && (isLong || holders(network).anyMatch(KnownHoldings::isDown)));
+    joint.removeIf(network ->
+        holders(network).noneMatch(held -> mayHold(held, network, id))
+            && (isLong || holders(network).anyMatch(KnownHoldings::isDown)));
     return joint;
   }
 

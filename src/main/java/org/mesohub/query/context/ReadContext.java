@@ -207,11 +207,10 @@ public final class ReadContext {
    */
   public ReadContext aside(Function<String, Notice> refusal) {
     return aside(
-        new Notices(
-            failures -> {
-              throw new ApiException(
-                  ApiException.Reason.UNAVAILABLE, refusal.apply(failures.get(0).cluster()));
-            }));
+        new Notices(failures -> {
+          throw new ApiException(
+              ApiException.Reason.UNAVAILABLE, refusal.apply(failures.get(0).cluster()));
+        }));
   }
 
   /** As {@link #aside(Function)}, with a generic error for a failed peer. */
@@ -333,16 +332,13 @@ public final class ReadContext {
 
   public Future<PreparedRead> prepare(Query query, boolean latest) {
     return read(node -> node.prepare(query, latest))
-        .map(
-            prepared ->
-                new ForwardingRead(prepared) {
-                  @Override
-                  public Future<AnswerStream> begin() {
-                    return prepared
-                        .begin()
-                        .map(result -> RecordedResult.of(result, ReadContext.this));
-                  }
-                });
+        .map(prepared ->
+            new ForwardingRead(prepared) {
+              @Override
+              public Future<AnswerStream> begin() {
+                return prepared.begin().map(result -> RecordedResult.of(result, ReadContext.this));
+              }
+            });
   }
 
   public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
@@ -393,11 +389,8 @@ public final class ReadContext {
   /** See {@link PeerRules#inForce}. Records no outcome: a read of the same rows does. */
   public Future<List<Edit>> peerRules(Selection rows) {
     return asksPeers(rows)
-        .compose(
-            asks ->
-                asks
-                    ? read(node -> PeerRules.inForce(node, rows))
-                    : Future.succeededFuture(List.of()));
+        .compose(asks ->
+            asks ? read(node -> PeerRules.inForce(node, rows)) : Future.succeededFuture(List.of()));
   }
 
   // Reads of this cluster alone.
@@ -470,10 +463,9 @@ public final class ReadContext {
 
   /** The variables that the sensor records of some networks, or of all, give a heading. */
   public Future<List<String>> variablesOf(String heading, Set<String> networks) {
-    return read(
-        node ->
-            node.edits()
-                .variablesOf(heading, network -> networks.isEmpty() || networks.contains(network)));
+    return read(node ->
+        node.edits()
+            .variablesOf(heading, network -> networks.isEmpty() || networks.contains(network)));
   }
 
   /** For this cluster's stations that the caller may see, the columns whose values hold. */

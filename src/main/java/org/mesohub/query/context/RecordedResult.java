@@ -39,11 +39,10 @@ final class RecordedResult extends CountedResult {
   @Override
   public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
     Future<@Nullable T> next = super.next(encode);
-    return next.compose(
-        batch -> {
-          record();
-          return next;
-        });
+    return next.compose(batch -> {
+      record();
+      return next;
+    });
   }
 
   @Override

@@ -61,10 +61,8 @@ public record Selected(
                 || named.contains(new StationSelector("", key.station()));
     return keys ->
         keys.stream()
-                .anyMatch(
-                    key ->
-                        ownIds.containsKey(key.station())
-                            && QualifiedName.isQualified(key.network()))
+                .anyMatch(key ->
+                    ownIds.containsKey(key.station()) && QualifiedName.isQualified(key.network()))
             && keys.stream().noneMatch(isNamed);
   }
 }

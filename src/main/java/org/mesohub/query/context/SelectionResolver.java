@@ -117,11 +117,10 @@ final class SelectionResolver {
         mayHaveNamesakes()
             ? Future.succeededFuture()
             : context.knownStations(Selection.ALL.withStations(asked.stations())).map(this::addOwn);
-    return known.compose(
-        done ->
-            absentStations().isEmpty()
-                ? Future.succeededFuture()
-                : listOwn(Selection.ALL.withStations(absentStations())));
+    return known.compose(done ->
+        absentStations().isEmpty()
+            ? Future.succeededFuture()
+            : listOwn(Selection.ALL.withStations(absentStations())));
   }
 
   private Future<?> findOwnNetworks() {
@@ -131,16 +130,14 @@ final class SelectionResolver {
     return context
         .knownStations(ofNetworks(absentNetworks()))
         .map(this::addNetworks)
-        .compose(
-            done ->
-                absentNetworks().isEmpty()
-                    ? Future.succeededFuture()
-                    : context.days(TimeRange.ALL).map(this::addDays))
-        .compose(
-            done ->
-                absentNetworks().isEmpty()
-                    ? Future.succeededFuture()
-                    : listOwn(ofNetworks(absentNetworks())));
+        .compose(done ->
+            absentNetworks().isEmpty()
+                ? Future.succeededFuture()
+                : context.days(TimeRange.ALL).map(this::addDays))
+        .compose(done ->
+            absentNetworks().isEmpty()
+                ? Future.succeededFuture()
+                : listOwn(ofNetworks(absentNetworks())));
   }
 
   /** A name is known if it selects a station now, or did at the commit that is read. */
@@ -148,24 +145,22 @@ final class SelectionResolver {
     Future<?> now =
         context
             .ownStations(names)
-            .recover(
-                failure -> {
-                  // The read of the rows reports a failure that concerns them.
-                  isSearched = false;
-                  if (ApiException.isCorrupt(failure)) {
-                    return context.skippingDamage().ownStations(names);
-                  }
-                  // Without the list, a bare id would include a partner's namesake.
-                  return mayHaveNamesakes()
-                      ? Future.failedFuture(failure)
-                      : Future.succeededFuture(List.of());
-                })
+            .recover(failure -> {
+              // The read of the rows reports a failure that concerns them.
+              isSearched = false;
+              if (ApiException.isCorrupt(failure)) {
+                return context.skippingDamage().ownStations(names);
+              }
+              // Without the list, a bare id would include a partner's namesake.
+              return mayHaveNamesakes()
+                  ? Future.failedFuture(failure)
+                  : Future.succeededFuture(List.of());
+            })
             .map(this::addOwn);
-    return now.compose(
-        done ->
-            asOfCommit == 0
-                ? Future.succeededFuture()
-                : context.stationsAsOf(names, asOfCommit).map(this::addOwn));
+    return now.compose(done ->
+        asOfCommit == 0
+            ? Future.succeededFuture()
+            : context.stationsAsOf(names, asOfCommit).map(this::addOwn));
   }
 
   private List<StationInfo> addOwn(List<StationInfo> stations) {
@@ -215,24 +210,21 @@ final class SelectionResolver {
     }
     return lookup
         .hasPeers()
-        .compose(
-            any ->
-                any
-                    ? lookup.listStations(names)
-                    : Future.succeededFuture(Listed.<StationInfo>own(List.of())))
-        .map(
-            listed -> {
-              // A client that queries the peers itself gets no list of theirs.
-              isSearched &=
-                  listed.peers().stream()
-                      .noneMatch(peer -> peer.state() == PeerOutcome.State.NOT_ASKED);
-              return add(listed.items());
-            })
-        .otherwise(
-            failure -> {
-              isSearched = false;
-              return List.of();
-            });
+        .compose(any ->
+            any
+                ? lookup.listStations(names)
+                : Future.succeededFuture(Listed.<StationInfo>own(List.of())))
+        .map(listed -> {
+          // A client that queries the peers itself gets no list of theirs.
+          isSearched &=
+              listed.peers().stream()
+                  .noneMatch(peer -> peer.state() == PeerOutcome.State.NOT_ASKED);
+          return add(listed.items());
+        })
+        .otherwise(failure -> {
+          isSearched = false;
+          return List.of();
+        });
   }
 
   private static Stream<String> ids(StationSelector station) {
@@ -359,22 +351,20 @@ final class SelectionResolver {
       notices.add(Future.succeededFuture(ReadCode.MORE_UNKNOWN.of(others)));
     }
     return Future.all(notices)
-        .map(
-            all -> {
-              context.notices().addAll(all.list());
-              return all;
-            });
+        .map(all -> {
+          context.notices().addAll(all.list());
+          return all;
+        });
   }
 
   /** The copy of a partner's namesake is stored here, but an own id does not select it. */
   private Selected selected(Map<String, Set<String>> ownIds) {
     List<StationKey> keys =
         asked.stations().stream()
-            .flatMap(
-                name -> {
-                  boolean isOwnId = name.network().isEmpty() && ownIds.containsKey(name.station());
-                  return named(name).filter(key -> !(isOwnId && isPartners(key)));
-                })
+            .flatMap(name -> {
+              boolean isOwnId = name.network().isEmpty() && ownIds.containsKey(name.station());
+              return named(name).filter(key -> !(isOwnId && isPartners(key)));
+            })
             .distinct()
             .filter(this::isSelected)
             .toList();

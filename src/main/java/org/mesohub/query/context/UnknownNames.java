@@ -59,21 +59,19 @@ public final class UnknownNames {
   private Future<Notice> notice(ReadCode code, String name, Function<StationKey, String> spelling) {
     String compared = name.substring(0, Math.min(name.length(), COMPARED_MAX));
     return known()
-        .compose(
-            keys ->
-                Vertx.currentContext()
-                    .executeBlocking(
-                        () ->
-                            Suggestions.nearest(
-                                compared, keys.stream().map(spelling).distinct().toList()),
-                        false))
-        .map(
-            nearest ->
-                code.of(
-                    compared,
-                    nearest.isEmpty()
-                        ? "no stations are stored"
-                        : "the nearest names are " + String.join(", ", nearest)))
+        .compose(keys ->
+            Vertx.currentContext()
+                .executeBlocking(
+                    () ->
+                        Suggestions.nearest(
+                            compared, keys.stream().map(spelling).distinct().toList()),
+                    false))
+        .map(nearest ->
+            code.of(
+                compared,
+                nearest.isEmpty()
+                    ? "no stations are stored"
+                    : "the nearest names are " + String.join(", ", nearest)))
         .otherwise(tooManyOrDamaged -> code.of(compared, "check its spelling"));
   }
 
@@ -82,11 +80,8 @@ public final class UnknownNames {
       known =
           context
               .ownStations(Selection.ALL)
-              .map(
-                  own ->
-                      Stream.concat(own.stream().map(StationInfo::key), atPeers())
-                          .sorted()
-                          .toList());
+              .map(own ->
+                  Stream.concat(own.stream().map(StationInfo::key), atPeers()).sorted().toList());
     }
     return known;
   }

@@ -112,10 +112,8 @@ public final class DescribedStations {
   /** An undated description as an edit that precedes all others. */
   private Stream<Edit> undatedLine(StationKey key) {
     return Stream.ofNullable(undated.get(key))
-        .map(
-            one ->
-                new Edit(
-                    key, TimeRange.ALL, Change.Describe.listed(one.description()), "", FIRST, 0));
+        .map(one ->
+            new Edit(key, TimeRange.ALL, Change.Describe.listed(one.description()), "", FIRST, 0));
   }
 
   /**

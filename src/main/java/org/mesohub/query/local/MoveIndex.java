@@ -152,12 +152,11 @@ final class MoveIndex {
     NetworkSpellings networks = NetworkSpellings.ofRows(at);
     List<StationKey> keys =
         moved.stream()
-            .flatMap(
-                key ->
-                    Stream.concat(
-                            Stream.of(key.network()),
-                            described.matches(key.network(), networks).stream())
-                        .map(network -> new StationKey(network, key.station())))
+            .flatMap(key ->
+                Stream.concat(
+                        Stream.of(key.network()),
+                        described.matches(key.network(), networks).stream())
+                    .map(network -> new StationKey(network, key.station())))
             .map(described::current)
             .distinct()
             .toList();
@@ -198,16 +197,15 @@ final class MoveIndex {
   /** The runs that a day lists in one state and not in another, each with the first such day. */
   private static Map<RunRef, Day> runsOnlyIn(Map<Day, DayEntry> some, Map<Day, DayEntry> others) {
     var runs = new HashMap<RunRef, Day>();
-    some.forEach(
-        (day, entry) -> {
-          DayEntry other = others.get(day);
-          if (!entry.equals(other)) {
-            Set<RunRef> shared = other == null ? Set.of() : Set.copyOf(other.runs());
-            entry.runs().stream()
-                .filter(run -> !shared.contains(run))
-                .forEach(run -> runs.putIfAbsent(run, day));
-          }
-        });
+    some.forEach((day, entry) -> {
+      DayEntry other = others.get(day);
+      if (!entry.equals(other)) {
+        Set<RunRef> shared = other == null ? Set.of() : Set.copyOf(other.runs());
+        entry.runs().stream()
+            .filter(run -> !shared.contains(run))
+            .forEach(run -> runs.putIfAbsent(run, day));
+      }
+    });
     return runs;
   }
 
@@ -219,13 +217,10 @@ final class MoveIndex {
   private List<Edit> resolve(StationKey key, @Nullable StationSummary rows) {
     Stamp origin =
         described.entries(key).stream()
-            .filter(
-                edit ->
-                    edit.change() instanceof Change.Describe fields
-                        && !Description.NONE
-                            .withPositionOf(fields.values())
-                            .equals(Description.NONE)
-                        && !edit.period().equals(TimeRange.ALL))
+            .filter(edit ->
+                edit.change() instanceof Change.Describe fields
+                    && !Description.NONE.withPositionOf(fields.values()).equals(Description.NONE)
+                    && !edit.period().equals(TimeRange.ALL))
             .map(Edit::stamp)
             .reduce(Stamp.NONE, (earlier, later) -> later);
     if (rows == null ? origin.isOfList() || !origin.cluster().isEmpty() : !hasCoordinates(rows)) {

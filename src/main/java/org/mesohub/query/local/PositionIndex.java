@@ -54,12 +54,11 @@ final class PositionIndex {
       }
     }
     moved.replaceAll((key, periods) -> joined(periods));
-    moved.forEach(
-        (key, periods) -> {
-          if (periods.contains(TimeRange.ALL)) {
-            always.add(key);
-          }
-        });
+    moved.forEach((key, periods) -> {
+      if (periods.contains(TimeRange.ALL)) {
+        always.add(key);
+      }
+    });
     moved.keySet().removeIf(always::contains);
     return new InsideStations(always, moved);
   }

@@ -96,24 +96,23 @@ final class PrefetchingResultStream implements AnswerStream {
     }
     ahead = null;
     // Part of the chain, not a listener beside it: what follows must find the answer settled.
-    return current.transform(
-        (value, failure) -> {
-          asked = false;
-          if (failure != null) {
-            close();
-            return Future.failedFuture(ApiErrors.toApi(failure));
-          }
-          if (value == null && closed.get()) {
-            return Future.failedFuture(ResultDrain.cancelled());
-          }
-          if (value == null) {
-            ended = true;
-            close();
-          } else if (!closed.get()) {
-            ahead = compute(encode);
-          }
-          return Future.succeededFuture(value);
-        });
+    return current.transform((value, failure) -> {
+      asked = false;
+      if (failure != null) {
+        close();
+        return Future.failedFuture(ApiErrors.toApi(failure));
+      }
+      if (value == null && closed.get()) {
+        return Future.failedFuture(ResultDrain.cancelled());
+      }
+      if (value == null) {
+        ended = true;
+        close();
+      } else if (!closed.get()) {
+        ahead = compute(encode);
+      }
+      return Future.succeededFuture(value);
+    });
   }
 
   private <T> Future<@Nullable T> compute(Function<AnswerBatch, T> encode) {

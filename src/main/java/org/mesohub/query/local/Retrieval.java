@@ -118,12 +118,11 @@ public final class Retrieval {
   public Future<Retrieval> snapshot(CompletionStage<?> done) {
     return freshness
         .get()
-        .map(
-            ignored -> {
-              Pins.Pinned held = pins.pin(this::rows);
-              done.whenComplete((value, failure) -> held.close());
-              return new Retrieval(this, turns, Future::succeededFuture, caller, held::state);
-            });
+        .map(ignored -> {
+          Pins.Pinned held = pins.pin(this::rows);
+          done.whenComplete((value, failure) -> held.close());
+          return new Retrieval(this, turns, Future::succeededFuture, caller, held::state);
+        });
   }
 
   private CatalogueState rows() {
@@ -190,27 +189,24 @@ public final class Retrieval {
   public Future<PreparedRead> prepare(Query query, boolean latest) {
     return freshness
         .get()
-        .compose(
-            ignored -> {
-              var newest = pins.pin(this::rows);
-              if (newest.handTo(held -> engine.isQuicklyNamed(held.state(), query))) {
-                return Future.succeededFuture(named(newest, query, latest));
-              }
-              newest.close();
-              return workers.executeBlocking(
-                  () -> named(pins.pin(this::rows), query, latest), false);
-            });
+        .compose(ignored -> {
+          var newest = pins.pin(this::rows);
+          if (newest.handTo(held -> engine.isQuicklyNamed(held.state(), query))) {
+            return Future.succeededFuture(named(newest, query, latest));
+          }
+          newest.close();
+          return workers.executeBlocking(() -> named(pins.pin(this::rows), query, latest), false);
+        });
   }
 
   private PreparedRead named(Pins.Pinned snapshot, Query query, boolean latest) {
     report(ReadProfile.Count.PREPARED, 1);
-    return snapshot.handTo(
-        pinned ->
-            new PinnedRead(
-                pinned,
-                query.asOfCommit() == 0 ? pinned.state().commit() : query.asOfCommit(),
-                engine.fingerprint(pinned.state(), query, latest),
-                (held, wanted) -> ApiErrors.translated(open(held, query, latest, wanted))));
+    return snapshot.handTo(pinned ->
+        new PinnedRead(
+            pinned,
+            query.asOfCommit() == 0 ? pinned.state().commit() : query.asOfCommit(),
+            engine.fingerprint(pinned.state(), query, latest),
+            (held, wanted) -> ApiErrors.translated(open(held, query, latest, wanted))));
   }
 
   /** Starts a query that bypasses the result cache, and so needs no cache key. */
@@ -244,12 +240,11 @@ public final class Retrieval {
             },
             false)
         // Runs on the caller's event loop, so the wait for that is included.
-        .andThen(
-            done -> {
-              if (done.succeeded()) {
-                delay.record(queued + planningNanos.get(), System.nanoTime());
-              }
-            });
+        .andThen(done -> {
+          if (done.succeeded()) {
+            delay.record(queued + planningNanos.get(), System.nanoTime());
+          }
+        });
   }
 
   /** How long queries have lately waited for threads; 0 unless they lack CPU. */
@@ -261,42 +256,36 @@ public final class Retrieval {
   public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
     return turns
         .enter(caller, () -> true)
-        .compose(
-            entered ->
-                pinned(
-                        state ->
-                            new Counted(
-                                profiled(
-                                    counting ->
-                                        counting.count(state, selection, asOfCommit, quality)),
-                                asOfCommit == 0 ? state.commit() : asOfCommit))
-                    .onComplete(done -> turns.leave(caller)));
+        .compose(entered ->
+            pinned(state ->
+                    new Counted(
+                        profiled(counting -> counting.count(state, selection, asOfCommit, quality)),
+                        asOfCommit == 0 ? state.commit() : asOfCommit))
+                .onComplete(done -> turns.leave(caller)));
   }
 
   /** Days with rows in a range. */
   public Future<List<Map.Entry<Day, DayEntry>>> days(TimeRange range) {
-    return pinned(
-        state ->
-            range.isEmpty()
-                ? List.of()
-                : state.daysBetween(range.firstDay(), range.lastDay()).stream()
-                    .filter(e -> e.getValue().rows() > 0)
-                    .toList());
+    return pinned(state ->
+        range.isEmpty()
+            ? List.of()
+            : state.daysBetween(range.firstDay(), range.lastDay()).stream()
+                .filter(e -> e.getValue().rows() > 0)
+                .toList());
   }
 
   /** The fingerprints of the days in a range, all of one state. */
   public Future<DayFingerprints> fingerprints(TimeRange range) {
-    return pinned(
-        state ->
-            new DayFingerprints(
-                state.clusterId(),
-                state.commit(),
-                range.isEmpty()
-                    ? List.of()
-                    : state.daysBetween(range.firstDay(), range.lastDay()).stream()
-                        .map(day -> fingerprint(state, day.getKey(), day.getValue()))
-                        .toList(),
-                state.restorations()));
+    return pinned(state ->
+        new DayFingerprints(
+            state.clusterId(),
+            state.commit(),
+            range.isEmpty()
+                ? List.of()
+                : state.daysBetween(range.firstDay(), range.lastDay()).stream()
+                    .map(day -> fingerprint(state, day.getKey(), day.getValue()))
+                    .toList(),
+            state.restorations()));
   }
 
   private DayFingerprints.Entry fingerprint(CatalogueState state, Day day, DayEntry entry) {
@@ -342,30 +331,27 @@ public final class Retrieval {
       BooleanSupplier wanted, Supplier<Future<AnswerStream>> begin) {
     return turns
         .enter(caller, wanted)
-        .compose(
-            entered ->
-                Future.succeededFuture()
-                    .compose(now -> begin.get())
-                    .onFailure(failure -> turns.leave(caller)));
+        .compose(entered ->
+            Future.succeededFuture()
+                .compose(now -> begin.get())
+                .onFailure(failure -> turns.leave(caller)));
   }
 
   private AnswerStream answer(Pins.Pinned read, Query query, boolean latest) {
-    return read.handTo(
-        pinned ->
-            new PrefetchingResultStream(
-                profiled(
-                    counting ->
-                        latest
-                            ? counting.latest(pinned.state(), query)
-                            : counting.open(pinned.state(), query)),
-                () -> engine.count(pinned.state(), query),
-                workers,
-                // A stamped read is never rejected for lack of memory, because that would end a
-                // subscription.
-                isClient() && !query.stamped(),
-                () -> {
-                  pinned.pin().close();
-                  turns.leave(caller);
-                }));
+    return read.handTo(pinned ->
+        new PrefetchingResultStream(
+            profiled(counting ->
+                latest
+                    ? counting.latest(pinned.state(), query)
+                    : counting.open(pinned.state(), query)),
+            () -> engine.count(pinned.state(), query),
+            workers,
+            // A stamped read is never rejected for lack of memory, because that would end a
+            // subscription.
+            isClient() && !query.stamped(),
+            () -> {
+              pinned.pin().close();
+              turns.leave(caller);
+            }));
   }
 }

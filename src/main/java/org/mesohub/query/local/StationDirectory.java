@@ -195,12 +195,11 @@ public final class StationDirectory {
     // As texts, whose hashes are the same in every process.
     int held =
         now.held().entrySet().stream()
-            .mapToInt(
-                one ->
-                    (one.getKey()
-                            + " "
-                            + one.getValue().stream().map(Column::toString).sorted().toList())
-                        .hashCode())
+            .mapToInt(one ->
+                (one.getKey()
+                        + " "
+                        + one.getValue().stream().map(Column::toString).sorted().toList())
+                    .hashCode())
             .sum();
     return " " + Objects.hash(now.siteZone(), now.fileZones(), now.ofOwners(), held);
   }
@@ -232,11 +231,10 @@ public final class StationDirectory {
   public Set<String> networksListedAs(CatalogueState state, Set<String> names) {
     DescribedStations described = register.described(state);
     return described.keys().stream()
-        .filter(
-            key ->
-                described.history(key).periods().stream()
-                    .map(Period::networkName)
-                    .anyMatch(names::contains))
+        .filter(key ->
+            described.history(key).periods().stream()
+                .map(Period::networkName)
+                .anyMatch(names::contains))
         .map(StationKey::network)
         .collect(Collectors.toSet());
   }
@@ -440,12 +438,11 @@ public final class StationDirectory {
           }
           infos.put(info.key(), info);
         };
-    seen.forEach(
-        (key, summary) -> {
-          if (isMeant.test(key)) {
-            add.accept(info(key, summary, described, added, now, names));
-          }
-        });
+    seen.forEach((key, summary) -> {
+      if (isMeant.test(key)) {
+        add.accept(info(key, summary, described, added, now, names));
+      }
+    });
     for (StationKey listed : described.keys()) {
       StationKey key = described.current(described.listedAs(described.current(listed), rows));
       if (isMeant.test(key)
@@ -468,9 +465,8 @@ public final class StationDirectory {
     return new Selection(
         selection.range(),
         selection.stations().stream()
-            .flatMap(
-                one ->
-                    spellings.apply(one.network()).map(n -> new StationSelector(n, one.station())))
+            .flatMap(one ->
+                spellings.apply(one.network()).map(n -> new StationSelector(n, one.station())))
             .distinct()
             .toList(),
         selection.networks().stream().flatMap(spellings).collect(Collectors.toSet()),

@@ -119,14 +119,13 @@ public final class StoredColumns {
   @SuppressWarnings("ReferenceEquality") // a new state shares what did not change
   private long advanceTo(Map<Day, DayEntry> days) {
     if (days != seen) {
-      days.forEach(
-          (day, entry) -> {
-            if (entry != seen.get(day)) {
-              daysByChange.remove(changes.getOrDefault(day, 0L));
-              changes.put(day, ++lastChange);
-              daysByChange.put(lastChange, day);
-            }
-          });
+      days.forEach((day, entry) -> {
+        if (entry != seen.get(day)) {
+          daysByChange.remove(changes.getOrDefault(day, 0L));
+          changes.put(day, ++lastChange);
+          daysByChange.put(lastChange, day);
+        }
+      });
       seen = days;
     }
     return lastChange;

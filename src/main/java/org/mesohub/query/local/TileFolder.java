@@ -118,13 +118,12 @@ final class TileFolder {
   /** Removes the files of all other periods, unless a running query may still be reading them. */
   void retain(Set<String> periods, Duration unused) {
     long now = nanos.getAsLong();
-    files.forEach(
-        (file, entry) -> {
-          if (!periods.contains(file.substring(0, file.indexOf('.')))
-              && now - entry.usedNanos >= unused.toNanos()) {
-            remove(file);
-          }
-        });
+    files.forEach((file, entry) -> {
+      if (!periods.contains(file.substring(0, file.indexOf('.')))
+          && now - entry.usedNanos >= unused.toNanos()) {
+        remove(file);
+      }
+    });
   }
 
   /** Removes the least recently used files, and returns whether there were too many. */

@@ -142,14 +142,13 @@ final class Checker {
   private List<Status> due(List<Status> stations, long nowMicros) {
     return stations.stream()
         .filter(one -> Checked.appliesTo(one, nowMicros))
-        .filter(
-            one -> {
-              Checked last = results.get(one.key());
-              return last == null
-                  || !last.includes(one)
-                  || ((last.hasFailed() || last.partial())
-                      && nowMicros - last.checkedMicros() >= PinnedReads.RETRY_MICROS);
-            })
+        .filter(one -> {
+          Checked last = results.get(one.key());
+          return last == null
+              || !last.includes(one)
+              || ((last.hasFailed() || last.partial())
+                  && nowMicros - last.checkedMicros() >= PinnedReads.RETRY_MICROS);
+        })
         .toList();
   }
 
@@ -220,10 +219,8 @@ final class Checker {
 
   private List<Status> part(List<Status> candidates) {
     return candidates.stream()
-        .map(
-            one ->
-                new Candidate(
-                    one, checkedMicros(one), Math.floor(one.latitude() / 5), one.longitude()))
+        .map(one ->
+            new Candidate(one, checkedMicros(one), Math.floor(one.latitude() / 5), one.longitude()))
         .sorted(ORDER)
         .limit(PART_STATIONS_MAX)
         .map(Candidate::station)

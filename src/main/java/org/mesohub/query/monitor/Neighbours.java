@@ -27,20 +27,19 @@ final class Neighbours {
     Set<String> unlisted = peers.down();
     peers
         .stations()
-        .forEach(
-            (key, one) -> {
-              if (one.listing().hasRows()) {
-                unlisted.remove(one.cluster());
-              }
-              if (one.listing().lastMicros() >= from) {
-                (down.contains(one.cluster()) ? missing : available)
-                    .merge(
-                        key,
-                        one.listing(),
-                        (stored, listed) ->
-                            stored.lastMicros() > listed.lastMicros() ? stored : listed);
-              }
-            });
+        .forEach((key, one) -> {
+          if (one.listing().hasRows()) {
+            unlisted.remove(one.cluster());
+          }
+          if (one.listing().lastMicros() >= from) {
+            (down.contains(one.cluster()) ? missing : available)
+                .merge(
+                    key,
+                    one.listing(),
+                    (stored, listed) ->
+                        stored.lastMicros() > listed.lastMicros() ? stored : listed);
+          }
+        });
     // A cluster whose stations are unknown may have some anywhere.
     nearMissing =
         peers.networks(route -> unlisted.contains(route.cluster())).isEmpty()

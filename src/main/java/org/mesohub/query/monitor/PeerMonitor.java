@@ -198,13 +198,12 @@ final class PeerMonitor implements AutoCloseable {
   }
 
   void free() {
-    thread.execute(
-        () -> {
-          tracks.clear();
-          last = Peers.NONE;
-          endedNanos -= CURRENT_NANOS;
-          checkers.free();
-        });
+    thread.execute(() -> {
+      tracks.clear();
+      last = Peers.NONE;
+      endedNanos -= CURRENT_NANOS;
+      checkers.free();
+    });
   }
 
   @Override

@@ -149,10 +149,9 @@ final class PeerReads {
     var stations = new HashMap<>(last.stations());
     stations
         .values()
-        .removeIf(
-            one ->
-                !down.contains(one.cluster())
-                    || !known.holders(one.listing().key().network()).contains(one.cluster()));
+        .removeIf(one ->
+            !down.contains(one.cluster())
+                || !known.holders(one.listing().key().network()).contains(one.cluster()));
     return stations;
   }
 
@@ -369,16 +368,15 @@ final class PeerReads {
         ReadContext.of(store.node(), store.federation(), CALLER, Duration.ZERO, notices)
             .reaching(reach);
     var result = new CompletableFuture<T>();
-    context.runOnContext(
-        turn ->
-            Futures.attempt(() -> call.apply(reads))
-                .onComplete(
-                    value -> {
-                      if (!result.complete(value) && value instanceof AnswerStream abandoned) {
-                        abandoned.close();
-                      }
-                    },
-                    result::completeExceptionally));
+    context.runOnContext(turn ->
+        Futures.attempt(() -> call.apply(reads))
+            .onComplete(
+                value -> {
+                  if (!result.complete(value) && value instanceof AnswerStream abandoned) {
+                    abandoned.close();
+                  }
+                },
+                result::completeExceptionally));
     while (true) {
       try {
         return result.get(POLL_MS, TimeUnit.MILLISECONDS);

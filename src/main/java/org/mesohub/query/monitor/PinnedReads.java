@@ -115,13 +115,12 @@ public record PinnedReads(
           failures.get(first));
     }
     var causes = new HashMap<StationKey, String>();
-    failures.forEach(
-        (station, e) ->
-            causes.put(
-                station,
-                errors.apply(e).reason() == ApiException.Reason.CORRUPT
-                    ? "stored rows are lost, see 'mesohub status'"
-                    : "its rows cannot be processed, see the node's log"));
+    failures.forEach((station, e) ->
+        causes.put(
+            station,
+            errors.apply(e).reason() == ApiException.Reason.CORRUPT
+                ? "stored rows are lost, see 'mesohub status'"
+                : "its rows cannot be processed, see the node's log"));
     return causes;
   }
 

@@ -94,18 +94,17 @@ record SnapshotChecks(PinnedReads snapshot, Survey peers, long nowMicros) {
     return all.stream()
         .filter(
             one -> Reports.hasCounter(one.variables()) || !GaugeRecord.of(one.history()).isEmpty())
-        .map(
-            one ->
-                new StationFacts(
-                    one.key(),
-                    one.recordedZoneAt(nowMicros),
-                    Double.NaN,
-                    one.firstMicros(),
-                    one.lastMicros(),
-                    one.variables(),
-                    false,
-                    one.history().intervals(),
-                    GaugeRecord.of(one.history())))
+        .map(one ->
+            new StationFacts(
+                one.key(),
+                one.recordedZoneAt(nowMicros),
+                Double.NaN,
+                one.firstMicros(),
+                one.lastMicros(),
+                one.variables(),
+                false,
+                one.history().intervals(),
+                GaugeRecord.of(one.history())))
         .toList();
   }
 

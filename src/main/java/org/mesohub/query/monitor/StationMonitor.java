@@ -224,15 +224,14 @@ public final class StationMonitor implements Overviews, AutoCloseable {
 
   private Future<List<Health>> health(Future<Board> updated, Predicate<String> networks) {
     return translated(
-        updated.compose(
-            board ->
-                onWorker(
-                    board.stations().size(),
-                    () ->
-                        health(
-                            new View(board, Peers.NONE),
-                            checkers.whole(),
-                            networks.and(copies()::isOwn)))));
+        updated.compose(board ->
+            onWorker(
+                board.stations().size(),
+                () ->
+                    health(
+                        new View(board, Peers.NONE),
+                        checkers.whole(),
+                        networks.and(copies()::isOwn)))));
   }
 
   /**
@@ -280,29 +279,25 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     Predicate<String> networks = readable.and(network -> !archived.contains(network));
     return translated(
         Future.all(board(request, networks), onWorker(() -> isDisclosed(request, ofOwners)))
-            .compose(
-                both -> {
-                  Board board = both.resultAt(0);
-                  boolean usesOwners = both.resultAt(1);
-                  List<StationStatus> others =
-                      usesOwners && ofOwners != null ? ofOwners : List.of();
-                  Future<View> view =
-                      usesOwners
-                          ? Future.succeededFuture(new View(board, Peers.NONE))
-                          : view(request, board);
-                  return view.compose(
-                          all ->
-                              checked(
-                                  request,
-                                  all,
-                                  readable,
-                                  request.filter().and(one -> networks.test(one.key().network()))))
-                      .compose(
-                          selected ->
-                              onWorker(
-                                  selected.stations.size() + others.size(),
-                                  () -> table(request, selected, others, networks)));
-                }));
+            .compose(both -> {
+              Board board = both.resultAt(0);
+              boolean usesOwners = both.resultAt(1);
+              List<StationStatus> others = usesOwners && ofOwners != null ? ofOwners : List.of();
+              Future<View> view =
+                  usesOwners
+                      ? Future.succeededFuture(new View(board, Peers.NONE))
+                      : view(request, board);
+              return view.compose(all ->
+                      checked(
+                          request,
+                          all,
+                          readable,
+                          request.filter().and(one -> networks.test(one.key().network()))))
+                  .compose(selected ->
+                      onWorker(
+                          selected.stations.size() + others.size(),
+                          () -> table(request, selected, others, networks)));
+            }));
   }
 
   /** Whether the owners have responded, and with states that rest on no withheld variable. */
@@ -318,22 +313,20 @@ public final class StationMonitor implements Overviews, AutoCloseable {
       OverviewRequest request, Predicate<String> networks, UnaryOperator<String> shownAs) {
     return translated(
         board(request, networks)
-            .compose(
-                board -> {
-                  if (!board.damaged(request.selection(), networks).isEmpty()) {
-                    throw Owners.declined("stations may be missing because rows are lost");
-                  }
-                  var view = new View(board, Peers.NONE);
-                  return checked(request, view, networks, request.filter(shownAs))
-                      .compose(
-                          selected ->
-                              onWorker(
-                                  selected.stations.size(),
-                                  () ->
-                                      reports(selected, networks)
-                                          .map(one -> one.detached(board.timeMicros()))
-                                          .toList()));
-                }));
+            .compose(board -> {
+              if (!board.damaged(request.selection(), networks).isEmpty()) {
+                throw Owners.declined("stations may be missing because rows are lost");
+              }
+              var view = new View(board, Peers.NONE);
+              return checked(request, view, networks, request.filter(shownAs))
+                  .compose(selected ->
+                      onWorker(
+                          selected.stations.size(),
+                          () ->
+                              reports(selected, networks)
+                                  .map(one -> one.detached(board.timeMicros()))
+                                  .toList()));
+            }));
   }
 
   private Future<Board> board(OverviewRequest request, Predicate<String> networks) {
@@ -377,26 +370,22 @@ public final class StationMonitor implements Overviews, AutoCloseable {
                   checkers.start(audience),
                   view.hasFederated() ? ofPeers.start(audience) : ofPeers.whole());
             })
-        .compose(
-            selected -> {
-              long waitMillis = request.waitMillis(selected.stations.size());
-              Function<Checker, CompletableFuture<Void>> await =
-                  checks ->
-                      checks.await(
-                          selected.stations.stream()
-                              .filter(
-                                  one -> waitMillis > 0 && checks.equals(selected.checkerOf(one)))
-                              .filter(
-                                  one ->
-                                      request.waitsForEveryRow(view.size()) || checks.isUrgent(one))
-                              .toList(),
-                          view.own.timeMicros(),
-                          waitMillis);
-              return onContext(
-                      CompletableFuture.allOf(
-                          await.apply(selected.own), await.apply(selected.ofPeers)))
-                  .map(selected);
-            });
+        .compose(selected -> {
+          long waitMillis = request.waitMillis(selected.stations.size());
+          Function<Checker, CompletableFuture<Void>> await =
+              checks ->
+                  checks.await(
+                      selected.stations.stream()
+                          .filter(one -> waitMillis > 0 && checks.equals(selected.checkerOf(one)))
+                          .filter(
+                              one -> request.waitsForEveryRow(view.size()) || checks.isUrgent(one))
+                          .toList(),
+                      view.own.timeMicros(),
+                      waitMillis);
+          return onContext(
+                  CompletableFuture.allOf(await.apply(selected.own), await.apply(selected.ofPeers)))
+              .map(selected);
+        });
   }
 
   private PeerMonitor peersOf(boolean anonymous) {
@@ -571,11 +560,10 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   }
 
   private <T> Future<T> translated(Future<T> result) {
-    return result.recover(
-        e ->
-            Future.failedFuture(
-                store.translate(
-                    e instanceof CompletionException && e.getCause() != null ? e.getCause() : e)));
+    return result.recover(e ->
+        Future.failedFuture(
+            store.translate(
+                e instanceof CompletionException && e.getCause() != null ? e.getCause() : e)));
   }
 
   @Override

@@ -181,17 +181,13 @@ record TrackReads(
         batch -> rows.split(batch.rows()));
     windows.forEach(one -> one.track.recent = Objects.requireNonNull(recent.get(one.track.key())));
     return windows.stream()
-        .filter(
-            one ->
-                start
-                    > Math.max(
-                        one.track.listing.firstMicros(), one.track.recent.neededFromMicros()))
-        .map(
-            one ->
-                new Window(
-                    one.track,
-                    one.track.recent.isEmpty() ? start : one.track.recent.lastMicros() + 1,
-                    length * WINDOW_GROWTH))
+        .filter(one ->
+            start > Math.max(one.track.listing.firstMicros(), one.track.recent.neededFromMicros()))
+        .map(one ->
+            new Window(
+                one.track,
+                one.track.recent.isEmpty() ? start : one.track.recent.lastMicros() + 1,
+                length * WINDOW_GROWTH))
         .toList();
   }
 

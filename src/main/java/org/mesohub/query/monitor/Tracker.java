@@ -123,10 +123,9 @@ final class Tracker {
         && state.rows() - before.rows() <= NEW_ROWS_MAX
         && state.knowsDeletionsAfter(commit)
         && before.days().entrySet().stream()
-            .allMatch(
-                day ->
-                    onlyAdded(day.getValue(), state.days().get(day.getKey()), commit)
-                        || state.mayHaveDeleted(commit, Stream.of(day.getKey())));
+            .allMatch(day ->
+                onlyAdded(day.getValue(), state.days().get(day.getKey()), commit)
+                    || state.mayHaveDeleted(commit, Stream.of(day.getKey())));
   }
 
   /** Retention and repairs remove rows without a tombstone. */
@@ -178,10 +177,9 @@ final class Tracker {
 
   private void forgetRenamed(Renames before, Renames after) {
     Stream.concat(before.renamed().stream(), after.renamed().stream())
-        .filter(
-            id ->
-                before.events(id).size() != after.events(id).size()
-                    || before.isJoined(id) != after.isJoined(id))
+        .filter(id ->
+            before.events(id).size() != after.events(id).size()
+                || before.isJoined(id) != after.isJoined(id))
         .forEach(tracks::remove);
   }
 

@@ -78,11 +78,10 @@ final class View {
   /** The clusters that are down and may hold one of some networks. */
   List<String> down(Predicate<String> networks) {
     return down.stream()
-        .filter(
-            cluster -> {
-              Set<String> held = peers.survey().networks(route -> route.cluster().equals(cluster));
-              return held.isEmpty() || held.stream().anyMatch(networks);
-            })
+        .filter(cluster -> {
+          Set<String> held = peers.survey().networks(route -> route.cluster().equals(cluster));
+          return held.isEmpty() || held.stream().anyMatch(networks);
+        })
         .toList();
   }
 }

@@ -51,15 +51,14 @@ public record Answerer(
     return context
         .local()
         .withoutEarlierValues(selected.selection())
-        .map(
-            withheld -> {
-              if (!withheld.isEmpty()) {
-                context
-                    .notices()
-                    .add(ReadCode.HISTORY_WITHHELD.of(withheld.stream().sorted().toList()));
-              }
-              return selected;
-            });
+        .map(withheld -> {
+          if (!withheld.isEmpty()) {
+            context
+                .notices()
+                .add(ReadCode.HISTORY_WITHHELD.of(withheld.stream().sorted().toList()));
+          }
+          return selected;
+        });
   }
 
   private Future<Query> query(Question.OfRows question) {
@@ -82,23 +81,21 @@ public record Answerer(
 
   public Future<Counted> count(Question.Count question) {
     return query(question)
-        .compose(
-            query ->
-                DerivedReads.count(context, query, DerivedReads.derived(query, question.derive())));
+        .compose(query ->
+            DerivedReads.count(context, query, DerivedReads.derived(query, question.derive())));
   }
 
   public Future<PreparedRead> table(Question.Table question) {
     return query(question)
-        .compose(
-            query -> {
-              Supplier<Future<PreparedRead>> fromRows =
-                  () -> DerivedReads.prepare(context, query, question.latest(), question.derived());
-              var confined = new Question.Table(query, question.latest(), question.derived());
-              return confined.isReducible()
-                  ? Gathering.forClient(
-                      this, confined, divided -> OwnersTable.of(divided, query, fromRows), fromRows)
-                  : fromRows.get();
-            });
+        .compose(query -> {
+          Supplier<Future<PreparedRead>> fromRows =
+              () -> DerivedReads.prepare(context, query, question.latest(), question.derived());
+          var confined = new Question.Table(query, question.latest(), question.derived());
+          return confined.isReducible()
+              ? Gathering.forClient(
+                  this, confined, divided -> OwnersTable.of(divided, query, fromRows), fromRows)
+              : fromRows.get();
+        });
   }
 
   /** See {@link Gathering#answer}. */
@@ -120,47 +117,44 @@ public record Answerer(
 
   public Future<StatisticsAnswer> statistics(Question.Statistics asked) {
     return select(asked)
-        .compose(
-            selected -> {
-              Question.Statistics question = asked.selecting(selected.selection());
-              Supplier<Future<StatisticsAnswer>> fromRows =
-                  () -> StatisticsQuery.of(context, question).map(StatisticsQuery::asked);
-              return Gathering.forClient(
-                  this,
-                  question,
-                  divided ->
-                      Future.succeededFuture(
-                          new OwnersStatistics(question, divided, context.notices(), fromRows)),
-                  fromRows);
-            });
+        .compose(selected -> {
+          Question.Statistics question = asked.selecting(selected.selection());
+          Supplier<Future<StatisticsAnswer>> fromRows =
+              () -> StatisticsQuery.of(context, question).map(StatisticsQuery::asked);
+          return Gathering.forClient(
+              this,
+              question,
+              divided ->
+                  Future.succeededFuture(
+                      new OwnersStatistics(question, divided, context.notices(), fromRows)),
+              fromRows);
+        });
   }
 
   /** Fails as NOT_FOUND if the station is unknown. */
   public Future<ReportAnswer> report(Question.Report question) {
     return select(question)
-        .compose(
-            selected -> {
-              Supplier<Future<ReportQuery>> fromRows =
-                  () ->
-                      context
-                          .stations(selected.selection())
-                          .compose(
-                              listed ->
-                                  ReportQuery.of(
-                                      context, question.request(), listed, networks, workspaces));
-              // An owner would describe its network in its own words, and not in this cluster's.
-              Supplier<Future<ReportAnswer>> read = () -> fromRows.get().map(query -> query);
-              List<?> variant = List.of(question.request(), networks.key());
-              return selected.ownIds().isEmpty() && !networks.describesForeign()
-                  ? Gathering.forClient(
-                      this,
-                      question,
-                      divided ->
-                          Future.succeededFuture(
-                              new OwnersReport(divided, variant, context.notices(), fromRows)),
-                      read)
-                  : read.get();
-            });
+        .compose(selected -> {
+          Supplier<Future<ReportQuery>> fromRows =
+              () ->
+                  context
+                      .stations(selected.selection())
+                      .compose(listed ->
+                          ReportQuery.of(
+                              context, question.request(), listed, networks, workspaces));
+          // An owner would describe its network in its own words, and not in this cluster's.
+          Supplier<Future<ReportAnswer>> read = () -> fromRows.get().map(query -> query);
+          List<?> variant = List.of(question.request(), networks.key());
+          return selected.ownIds().isEmpty() && !networks.describesForeign()
+              ? Gathering.forClient(
+                  this,
+                  question,
+                  divided ->
+                      Future.succeededFuture(
+                          new OwnersReport(divided, variant, context.notices(), fromRows)),
+                  read)
+              : read.get();
+        });
   }
 
   /** The caller closes the result. */
@@ -169,15 +163,14 @@ public record Answerer(
     Function<String, NetworkDescription> described = id -> networks.of(id, view);
     return select(asked)
         .map(selected -> asked.selecting(selected.selection()))
-        .compose(
-            question ->
-                gather(
-                    question,
-                    gone(),
-                    results -> new WorkbookQuery(context, question, results, workspaces, described),
-                    () ->
-                        Future.succeededFuture(
-                            new WorkbookQuery(context, question, null, workspaces, described))));
+        .compose(question ->
+            gather(
+                question,
+                gone(),
+                results -> new WorkbookQuery(context, question, results, workspaces, described),
+                () ->
+                    Future.succeededFuture(
+                        new WorkbookQuery(context, question, null, workspaces, described))));
   }
 
   /**
@@ -186,14 +179,13 @@ public record Answerer(
   public Future<CheckQuery.Result> check(Question.Check asked, CompletableFuture<?> done) {
     return select(asked)
         .map(selected -> asked.selecting(selected.selection()))
-        .compose(
-            question ->
-                gather(
-                        question,
-                        done,
-                        Answerer::withRows,
-                        () -> question.request().run(context, workspaces, done))
-                    .compose(results -> CheckSummary.finish(context, question.request(), results)));
+        .compose(question ->
+            gather(
+                    question,
+                    done,
+                    Answerer::withRows,
+                    () -> question.request().run(context, workspaces, done))
+                .compose(results -> CheckSummary.finish(context, question.request(), results)));
   }
 
   /** An empty result is left to the read of rows, which confirms the digests of peers. */
@@ -210,23 +202,21 @@ public record Answerer(
    */
   public Future<Overview> overview(Question.Overview question) {
     return select(question)
-        .compose(
-            selected -> {
-              OverviewRequest own = question.request().selecting(selected.selection());
-              boolean withPeers =
-                  own.federated() || (context.scope() == Scope.AUTO && selected.namesPartners());
-              return withPeers ? federated(own.withPeers()) : context.overview(own, null);
-            })
-        .compose(
-            overview -> {
-              context.record(
-                  overview.incomplete().stream()
-                      .map(peer -> new PeerOutcome(peer, PeerOutcome.State.UNREACHABLE, 0, ""))
-                      .toList());
-              return context.scope() == Scope.AUTO && overview.cluster().isEmpty()
-                  ? context.hasPeers().map(any -> any ? overview.withoutPeers() : overview)
-                  : Future.succeededFuture(overview);
-            });
+        .compose(selected -> {
+          OverviewRequest own = question.request().selecting(selected.selection());
+          boolean withPeers =
+              own.federated() || (context.scope() == Scope.AUTO && selected.namesPartners());
+          return withPeers ? federated(own.withPeers()) : context.overview(own, null);
+        })
+        .compose(overview -> {
+          context.record(
+              overview.incomplete().stream()
+                  .map(peer -> new PeerOutcome(peer, PeerOutcome.State.UNREACHABLE, 0, ""))
+                  .toList());
+          return context.scope() == Scope.AUTO && overview.cluster().isEmpty()
+              ? context.hasPeers().map(any -> any ? overview.withoutPeers() : overview)
+              : Future.succeededFuture(overview);
+        });
   }
 
   private Future<Overview> federated(OverviewRequest request) {
@@ -246,10 +236,9 @@ public record Answerer(
   public Future<List<Notice>> explain(Question.Rows question, ResultSummary result, ZoneId zone) {
     return context
         .meaning(question.selection())
-        .compose(
-            meant ->
-                new MissingData(
-                        context, question.query().selecting(meant), question.derive(), result, zone)
-                    .explain());
+        .compose(meant ->
+            new MissingData(
+                    context, question.query().selecting(meant), question.derive(), result, zone)
+                .explain());
   }
 }

@@ -126,9 +126,8 @@ public record CheckQuery(Query rows, ZoneId zone, boolean brief, long nowMicros)
         };
     return threads
         .enter(caller, () -> !done.isDone())
-        .compose(
-            entered ->
-                Future.fromCompletionStage(CompletableFuture.supplyAsync(run, thread), context))
+        .compose(entered ->
+            Future.fromCompletionStage(CompletableFuture.supplyAsync(run, thread), context))
         .recover(e -> Future.failedFuture(e instanceof CompletionException ? e.getCause() : e));
   }
 }

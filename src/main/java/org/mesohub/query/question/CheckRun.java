@@ -67,10 +67,9 @@ final class CheckRun {
       results.testedRows.putAll(outcomes.testedRows());
     }
     results.notices.addAll(source.unadjustable.notices());
-    source.failed.forEach(
-        (station, e) ->
-            failures.add(
-                station + " was neither checked nor used as a neighbour: " + Refusal.of(e).text()));
+    source.failed.forEach((station, e) ->
+        failures.add(
+            station + " was neither checked nor used as a neighbour: " + Refusal.of(e).text()));
     results.failures.addAll(failures);
     results.reporting.addAll(source.reporting);
     results.variables.addAll(source.variables);

@@ -86,9 +86,8 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
     var opened = new CompletableFuture<R>();
     try {
       if (!done.isDone()) {
-        context.runOnContext(
-            turn ->
-                Futures.attempt(open).onComplete(opened::complete, opened::completeExceptionally));
+        context.runOnContext(turn ->
+            Futures.attempt(open).onComplete(opened::complete, opened::completeExceptionally));
         CompletableFuture.anyOf(opened, done).join();
       }
       if (done.isDone()) {

@@ -44,20 +44,19 @@ final class CheckSummary {
     var notices = new ArrayList<>(among(results.notices.stream(), NOTES));
     notices.addAll(summary(results));
     return explanation(context, request, results)
-        .map(
-            reasons -> {
-              notices.addAll(reasons);
-              all.addAll(warnings);
-              all.addAll(notices);
-              return new CheckQuery.Result(
-                  results.events,
-                  results.unchecked,
-                  notices,
-                  warnings,
-                  results.failures,
-                  results.sources,
-                  all.with(results.peers));
-            });
+        .map(reasons -> {
+          notices.addAll(reasons);
+          all.addAll(warnings);
+          all.addAll(notices);
+          return new CheckQuery.Result(
+              results.events,
+              results.unchecked,
+              notices,
+              warnings,
+              results.failures,
+              results.sources,
+              all.with(results.peers));
+        });
   }
 
   private static List<Notice> among(Stream<Notice> notices, Set<Code> codes) {

@@ -24,13 +24,11 @@ final class CopiedColumns {
 
   private static List<Column> candidates(Column own, List<Column> columns) {
     return FormatReaders.copiedAs(own).stream()
-        .flatMap(
-            variable ->
-                columns.stream()
-                    .filter(
-                        other ->
-                            other.variable().equals(variable)
-                                && other.intervalSeconds() == own.intervalSeconds()))
+        .flatMap(variable ->
+            columns.stream()
+                .filter(other ->
+                    other.variable().equals(variable)
+                        && other.intervalSeconds() == own.intervalSeconds()))
         .toList();
   }
 
@@ -58,9 +56,8 @@ final class CopiedColumns {
         && one instanceof ColumnVector.Decimals a
         && other instanceof ColumnVector.Decimals b
         && IntStream.of(shared)
-            .allMatch(
-                row ->
-                    a.unscaled()[row] == b.unscaled()[row] && a.states()[row] == b.states()[row]);
+            .allMatch(row ->
+                a.unscaled()[row] == b.unscaled()[row] && a.states()[row] == b.states()[row]);
   }
 
   /** A rule with the same effect for another column. It names the sensor if there are several. */

@@ -53,18 +53,17 @@ record DependentRead(
   @Override
   public Future<AnswerStream> begin() {
     return rows.begin()
-        .map(
-            answer -> {
-              try {
-                return derivation == null
-                    ? answer
-                    : new CountedResult(
-                        new Result(answer, derivation.apply(answer.header().columns())));
-              } catch (RuntimeException e) {
-                answer.close();
-                throw e;
-              }
-            });
+        .map(answer -> {
+          try {
+            return derivation == null
+                ? answer
+                : new CountedResult(
+                    new Result(answer, derivation.apply(answer.header().columns())));
+          } catch (RuntimeException e) {
+            answer.close();
+            throw e;
+          }
+        });
   }
 
   @Override

@@ -105,13 +105,12 @@ final class DerivedReads {
             ? HeldReads.selectsAny(context, query)
             : Future.succeededFuture(false);
     // Which rows form a report depends on the variables.
-    return holds.compose(
-        any ->
-            any
-                ? count(
-                    StoredNames.resolveVariables(context, query.of(query.selection(), 0))
-                        .compose(all -> prepare(context, all, false, derived)))
-                : countStored(context, query, derived));
+    return holds.compose(any ->
+        any
+            ? count(
+                StoredNames.resolveVariables(context, query.of(query.selection(), 0))
+                    .compose(all -> prepare(context, all, false, derived)))
+            : countStored(context, query, derived));
   }
 
   private static Future<NodeApi.Counted> countStored(
@@ -164,22 +163,19 @@ final class DerivedReads {
         derived.stream().anyMatch(Derived::needsElevation)
             ? SelectedStations.of(context, query.selection(), query.asOfCommit())
             : Future.succeededFuture(List.of());
-    return listed.compose(
-        stations -> {
-          Elevations elevations = elevations(stations);
-          String variant =
-              DependentRead.hash(Stream.of(query.variables(), derived, elevations, applied));
-          return source
-              .prepare(input, latest)
-              .map(
-                  rows ->
-                      new DependentRead(
-                          rows,
-                          variant,
-                          header ->
-                              new Derivation(
-                                  query, derived, header, elevations, source.keepsUnits())));
-        });
+    return listed.compose(stations -> {
+      Elevations elevations = elevations(stations);
+      String variant =
+          DependentRead.hash(Stream.of(query.variables(), derived, elevations, applied));
+      return source
+          .prepare(input, latest)
+          .map(rows ->
+              new DependentRead(
+                  rows,
+                  variant,
+                  header ->
+                      new Derivation(query, derived, header, elevations, source.keepsUnits())));
+    });
   }
 
   static Elevations elevations(List<SelectedStations.Entry> stations) {

@@ -84,12 +84,11 @@ public final class EditPlan {
     List<StationSelector> named =
         request.edits().stream()
             .filter(edit -> !(edit.change() instanceof Change.Withdraw))
-            .flatMap(
-                edit ->
-                    (edit.change() instanceof Change.Rename rename
-                            ? Stream.of(edit.station().station(), rename.id())
-                            : Stream.of(edit.station().station()))
-                        .map(id -> new StationSelector(edit.station().network(), id)))
+            .flatMap(edit ->
+                (edit.change() instanceof Change.Rename rename
+                        ? Stream.of(edit.station().station(), rename.id())
+                        : Stream.of(edit.station().station()))
+                    .map(id -> new StationSelector(edit.station().network(), id)))
             .distinct()
             .toList();
     if (named.isEmpty()) {
@@ -97,29 +96,26 @@ public final class EditPlan {
     }
     return context
         .listStations(Selection.ALL.withStations(named))
-        .map(
-            listed -> {
-              context
-                  .notices()
-                  .failures()
-                  .forEach(
-                      peer ->
-                          unlisted.add(
-                              "cluster "
-                                  + peer.cluster()
-                                  + " did not list its stations, so the names were not compared with those"));
-              unlisted.forEach(text -> warnings.add(Notice.warning(text)));
-              hasPeers = !listed.peers().isEmpty();
-              for (StationInfo station : listed.items()) {
-                station
-                    .keys()
-                    .map(StationKey::station)
-                    .distinct()
-                    .forEach(
-                        id -> byId.computeIfAbsent(id, absent -> new ArrayList<>()).add(station));
-              }
-              return listed;
-            });
+        .map(listed -> {
+          context
+              .notices()
+              .failures()
+              .forEach(peer ->
+                  unlisted.add(
+                      "cluster "
+                          + peer.cluster()
+                          + " did not list its stations, so the names were not compared with those"));
+          unlisted.forEach(text -> warnings.add(Notice.warning(text)));
+          hasPeers = !listed.peers().isEmpty();
+          for (StationInfo station : listed.items()) {
+            station
+                .keys()
+                .map(StationKey::station)
+                .distinct()
+                .forEach(id -> byId.computeIfAbsent(id, absent -> new ArrayList<>()).add(station));
+          }
+          return listed;
+        });
   }
 
   private Future<?> resolve(boolean oneSite) {
@@ -184,23 +180,22 @@ public final class EditPlan {
     StationInfo station = first(key);
     fields
         .attributes()
-        .forEach(
-            (name, text) -> {
-              if (text.isEmpty() || !GaugeKind.isAttribute(name)) {
-                return;
-              }
-              GaugeKind kind;
-              try {
-                kind = GaugeKind.parse(name, text);
-              } catch (IllegalArgumentException e) {
-                throw invalid(String.valueOf(e.getMessage()));
-              }
-              if (station != null
-                  && station.rows() > 0
-                  && !station.variables().contains(kind.type().variable)) {
-                warnings.add(ChangeCode.GAUGE_WITHOUT_READINGS.of(key, kind.type().variable));
-              }
-            });
+        .forEach((name, text) -> {
+          if (text.isEmpty() || !GaugeKind.isAttribute(name)) {
+            return;
+          }
+          GaugeKind kind;
+          try {
+            kind = GaugeKind.parse(name, text);
+          } catch (IllegalArgumentException e) {
+            throw invalid(String.valueOf(e.getMessage()));
+          }
+          if (station != null
+              && station.rows() > 0
+              && !station.variables().contains(kind.type().variable)) {
+            warnings.add(ChangeCode.GAUGE_WITHOUT_READINGS.of(key, kind.type().variable));
+          }
+        });
   }
 
   private Edit atOneSite(Edit edit, Change.Describe fields) {
@@ -242,17 +237,16 @@ public final class EditPlan {
     var named = List.of(new StationSelector(id.network(), id.station()));
     return context
         .ownStations(Selection.ALL.withStations(named))
-        .map(
-            local -> {
-              if (anywhere != null
-                  && anywhere.rows() > 0
-                  && local.stream().allMatch(one -> one.rows() == 0)) {
-                throw invalid(
-                    "the rows of %s are at another cluster; rename the station and release its id there"
-                        .formatted(id));
-              }
-              return local;
-            });
+        .map(local -> {
+          if (anywhere != null
+              && anywhere.rows() > 0
+              && local.stream().allMatch(one -> one.rows() == 0)) {
+            throw invalid(
+                "the rows of %s are at another cluster; rename the station and release its id there"
+                    .formatted(id));
+          }
+          return local;
+        });
   }
 
   /** As the readers of station lists write the same input. */
@@ -263,9 +257,8 @@ public final class EditPlan {
         .forEach((scheme, id) -> identifiers.put(scheme.toLowerCase(Locale.ROOT), id));
     Description values = fields.values();
     return new Change.Describe(
-        Description.from(
-                field ->
-                    field.isCoordinate() ? plain(values.get(field)) : values.get(field).strip())
+        Description.from(field ->
+                field.isCoordinate() ? plain(values.get(field)) : values.get(field).strip())
             .normalized(),
         fields.cleared(),
         identifiers,
@@ -410,12 +403,11 @@ public final class EditPlan {
         .edit(
             new StationEdits.Request(
                 resolved, request.dryRun(), request.principal(), request.networks()))
-        .map(
-            done ->
-                new StationEdits.Outcome(
-                    done.commit(),
-                    done.edits(),
-                    done.unchanged(),
-                    Stream.concat(warnings.stream(), done.notices().stream()).distinct().toList()));
+        .map(done ->
+            new StationEdits.Outcome(
+                done.commit(),
+                done.edits(),
+                done.unchanged(),
+                Stream.concat(warnings.stream(), done.notices().stream()).distinct().toList()));
   }
 }

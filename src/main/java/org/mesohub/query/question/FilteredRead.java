@@ -53,10 +53,9 @@ record FilteredRead(
   @Override
   public Future<AnswerStream> begin() {
     return rows.begin()
-        .map(
-            input ->
-                new CountedResult(
-                    latest ? new Latest(input, context, holding) : new Limited(input, limit)));
+        .map(input ->
+            new CountedResult(
+                latest ? new Latest(input, context, holding) : new Limited(input, limit)));
   }
 
   @Override
@@ -96,11 +95,10 @@ record FilteredRead(
         return Future.succeededFuture();
       }
       return ResultDrain.first(delegate, batch -> take(batch, encode))
-          .map(
-              encoded -> {
-                ended = encoded == null || encoded.last();
-                return encoded == null ? null : encoded.value();
-              });
+          .map(encoded -> {
+            ended = encoded == null || encoded.last();
+            return encoded == null ? null : encoded.value();
+          });
     }
 
     private <T> Optional<Encoded<T>> take(AnswerBatch batch, Function<AnswerBatch, T> encode) {
@@ -129,10 +127,9 @@ record FilteredRead(
       if (folded == null) {
         folded = fold();
       }
-      return folded.compose(
-          batches ->
-              context.executeBlocking(
-                  () -> batches.hasNext() ? encode.apply(batches.next()) : null, false));
+      return folded.compose(batches ->
+          context.executeBlocking(
+              () -> batches.hasNext() ? encode.apply(batches.next()) : null, false));
     }
 
     private Future<Iterator<AnswerBatch>> fold() {
@@ -147,17 +144,16 @@ record FilteredRead(
                 }
                 return Optional.empty();
               })
-          .compose(
-              end ->
-                  context.executeBlocking(
-                      () -> {
-                        List<AnswerBatch> earlier = measured.latest();
-                        return fold.latest().stream()
-                            .map(batch -> withoutEmptied(batch, earlier))
-                            .toList()
-                            .iterator();
-                      },
-                      false));
+          .compose(end ->
+              context.executeBlocking(
+                  () -> {
+                    List<AnswerBatch> earlier = measured.latest();
+                    return fold.latest().stream()
+                        .map(batch -> withoutEmptied(batch, earlier))
+                        .toList()
+                        .iterator();
+                  },
+                  false));
     }
 
     /** Applies the rule of {@link EmptiedRows}. */
@@ -176,10 +172,9 @@ record FilteredRead(
     private static boolean lacksMeasurement(ObservationBatch rows, int row) {
       return !EmptiedRows.hasMeasurement(rows, row)
           && rows.columns().stream()
-              .anyMatch(
-                  cells ->
-                      cells.states()[row] == CellState.MISSING
-                          && EmptiedRows.isMeasured(cells.column()));
+              .anyMatch(cells ->
+                  cells.states()[row] == CellState.MISSING
+                      && EmptiedRows.isMeasured(cells.column()));
     }
 
     private static AnswerBatch only(AnswerBatch batch, Set<StationKey> stations) {

@@ -84,31 +84,23 @@ public final class Gathering {
     }
     return context
         .hasPeers()
-        .compose(
-            any ->
-                any
-                    ? orFromRows(divide(answerer, resolved), withOwners, fromRows)
-                    : fromRows.get());
+        .compose(any ->
+            any ? orFromRows(divide(answerer, resolved), withOwners, fromRows) : fromRows.get());
   }
 
   private static Future<Gathering> divide(Answerer answerer, Question resolved) {
-    return Futures.attempt(
-        () -> {
-          Question question =
-              resolved.selecting(answerer.context().canonical(resolved.selection()));
-          return QuestionPlanner.plan(answerer, question)
-              .compose(
-                  plan ->
-                      plan.owners().isEmpty()
-                          ? Future.failedFuture(
-                              Owners.declined("no peer alone holds a selected network"))
-                          // The table of an overview adds this cluster's stations by itself.
-                          : question instanceof Question.Overview
-                              ? Future.succeededFuture(
-                                  new Gathering(
-                                      answerer, question, plan, Optional.empty(), name -> name))
-                              : of(answerer, question, plan, name -> name));
-        });
+    return Futures.attempt(() -> {
+      Question question = resolved.selecting(answerer.context().canonical(resolved.selection()));
+      return QuestionPlanner.plan(answerer, question)
+          .compose(plan ->
+              plan.owners().isEmpty()
+                  ? Future.failedFuture(Owners.declined("no peer alone holds a selected network"))
+                  // The table of an overview adds this cluster's stations by itself.
+                  : question instanceof Question.Overview
+                      ? Future.succeededFuture(
+                          new Gathering(answerer, question, plan, Optional.empty(), name -> name))
+                      : of(answerer, question, plan, name -> name));
+    });
   }
 
   /**
@@ -120,12 +112,11 @@ public final class Gathering {
   public static Future<Gathering> forPeer(
       Answerer answerer, Question question, UnaryOperator<String> shownAs) {
     return QuestionPlanner.plan(answerer, question)
-        .compose(
-            plan ->
-                plan.fetched().isEmpty()
-                    ? of(answerer, question, plan, shownAs)
-                    : Future.failedFuture(
-                        Owners.declined("the rows of " + plan.fetched() + " have to be merged")));
+        .compose(plan ->
+            plan.fetched().isEmpty()
+                ? of(answerer, question, plan, shownAs)
+                : Future.failedFuture(
+                    Owners.declined("the rows of " + plan.fetched() + " have to be merged")));
   }
 
   private static Future<Gathering> of(
@@ -141,10 +132,9 @@ public final class Gathering {
                 .ownStations(
                     Selection.ALL.withStations(here.stations()).withNetworks(here.networks()))
                 .map(named -> !named.isEmpty());
-    return hasPart.map(
-        any ->
-            new Gathering(
-                answerer, question, plan, any ? Optional.of(here) : Optional.empty(), shownAs));
+    return hasPart.map(any ->
+        new Gathering(
+            answerer, question, plan, any ? Optional.of(here) : Optional.empty(), shownAs));
   }
 
   /**
@@ -185,11 +175,10 @@ public final class Gathering {
       Selection rows = within(question.selection(), owner.networks());
       parts.add(Futures.attempt(() -> owner.ask(part.selecting(rows), shownAs, done)));
     }
-    own.ifPresent(
-        rows ->
-            parts.add(
-                Futures.attempt(
-                    () -> new OwnResults(answerer, plan, shownAs, done).of(part.selecting(rows)))));
+    own.ifPresent(rows ->
+        parts.add(
+            Futures.attempt(
+                () -> new OwnResults(answerer, plan, shownAs, done).of(part.selecting(rows)))));
     return merged(parts);
   }
 
@@ -203,22 +192,20 @@ public final class Gathering {
 
   private Future<StationResults> merged(List<Future<StationResults>> parts) {
     return Future.all(parts)
-        .map(
-            all -> {
-              if (question instanceof Question.Statistics statistics
-                  && parts.stream().filter(part -> !part.result().statistics.isEmpty()).count() > 1
-                  && statistics.takesUnitsFromAllRows()) {
-                throw Owners.declined("the unit of a derived variable depends on all rows");
-              }
-              var merged = new StationResults();
-              parts.forEach(part -> merged.add(part.result()));
-              // The sorts are stable, and no two parts have the same network.
-              merged.statistics.sort(
-                  Comparator.comparing(page -> new StationKey(page.network(), "")));
-              merged.events.sort(Comparator.comparing(event -> event.cause().station()));
-              merged.unchecked.sort(Unchecked.ORDER);
-              return merged;
-            });
+        .map(all -> {
+          if (question instanceof Question.Statistics statistics
+              && parts.stream().filter(part -> !part.result().statistics.isEmpty()).count() > 1
+              && statistics.takesUnitsFromAllRows()) {
+            throw Owners.declined("the unit of a derived variable depends on all rows");
+          }
+          var merged = new StationResults();
+          parts.forEach(part -> merged.add(part.result()));
+          // The sorts are stable, and no two parts have the same network.
+          merged.statistics.sort(Comparator.comparing(page -> new StationKey(page.network(), "")));
+          merged.events.sort(Comparator.comparing(event -> event.cause().station()));
+          merged.unchecked.sort(Unchecked.ORDER);
+          return merged;
+        });
   }
 
   /**
@@ -236,14 +223,13 @@ public final class Gathering {
     Future<T> answer =
         results(done)
             .andThen(this::warnOfFailure)
-            .map(
-                results -> {
-                  T finished = finish.apply(results);
-                  answerer.context().record(results.peers);
-                  answerer.context().notices().addAll(results.notices);
-                  Optional.ofNullable(validator).ifPresent(cache -> cache.observe(results.peers));
-                  return finished;
-                })
+            .map(results -> {
+              T finished = finish.apply(results);
+              answerer.context().record(results.peers);
+              answerer.context().notices().addAll(results.notices);
+              Optional.ofNullable(validator).ifPresent(cache -> cache.observe(results.peers));
+              return finished;
+            })
             .andThen(answered -> done.complete(null));
     return orFromRows(
         answer,

@@ -33,9 +33,8 @@ record GaugePair(StationKey earlier, StationKey later, TimeRange overlap) {
   /** Whether one reports rain in the middle of a period for which the other reports rain. */
   Future<Boolean> repeatsRain(ReadContext context) {
     return read(context, earlier)
-        .compose(
-            one ->
-                read(context, later).map(other -> one.interrupts(other) || other.interrupts(one)));
+        .compose(one ->
+            read(context, later).map(other -> one.interrupts(other) || other.interrupts(one)));
   }
 
   private Future<WetReports> read(ReadContext context, StationKey key) {
@@ -91,11 +90,10 @@ record GaugePair(StationKey earlier, StationKey later, TimeRange overlap) {
 
     boolean interrupts(WetReports other) {
       return starts.keySet().stream()
-          .anyMatch(
-              time -> {
-                Map.Entry<Long, Long> next = other.starts.higherEntry(time);
-                return next != null && next.getValue() < time;
-              });
+          .anyMatch(time -> {
+            Map.Entry<Long, Long> next = other.starts.higherEntry(time);
+            return next != null && next.getValue() < time;
+          });
     }
   }
 }

@@ -72,10 +72,9 @@ final class HeldFeed implements BatchConsumer<Optional<Boolean>>, DaySummaries.R
   public List<DaySummaries.Recipe> recipes(Query query) {
     List<DaySummaries.Recipe> recipes = reader.recipes(query);
     var others = new HashSet<>(ReportFilter.named(query, columns));
-    recipes.forEach(
-        recipe ->
-            others.removeAll(
-                ReportFilter.named(DayRecipes.request(recipe, TimeRange.ALL).query(), columns)));
+    recipes.forEach(recipe ->
+        others.removeAll(
+            ReportFilter.named(DayRecipes.request(recipe, TimeRange.ALL).query(), columns)));
     isCovered = others.isEmpty();
     range = query.selection().range();
     recipeCount = recipes.size();

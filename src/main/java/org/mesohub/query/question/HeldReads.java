@@ -97,18 +97,15 @@ final class HeldReads {
     return context
         .held()
         .map(HeldColumns::among)
-        .compose(
-            declared ->
-                withRows(
-                        context,
-                        query,
-                        declared.isEmpty() ? declared : HeldValues.selected(declared, input(query)))
-                    .compose(
-                        held ->
-                            held.isEmpty()
-                                ? context.prepare(query, latest)
-                                : reports(
-                                    context, query, declared, held, latest, means, eventLoop)));
+        .compose(declared ->
+            withRows(
+                    context,
+                    query,
+                    declared.isEmpty() ? declared : HeldValues.selected(declared, input(query)))
+                .compose(held ->
+                    held.isEmpty()
+                        ? context.prepare(query, latest)
+                        : reports(context, query, declared, held, latest, means, eventLoop)));
   }
 
   /** Conditions test whole reports, so the stored rows are read with their variables instead. */
@@ -165,18 +162,9 @@ final class HeldReads {
                 new TimeRange(means.fromMicros() - HeldMean.HOLD_MICROS, means.fromMicros())
                     .intersect(TimeRange.ALL));
     return flags(context, query.selecting(HeldValues.rows(held.keySet(), range)))
-        .compose(
-            flags ->
-                reports(
-                    context,
-                    query,
-                    range,
-                    declared,
-                    held,
-                    flags,
-                    latest,
-                    means != null,
-                    eventLoop));
+        .compose(flags ->
+            reports(
+                context, query, range, declared, held, flags, latest, means != null, eventLoop));
   }
 
   /** The flags of all clusters that count for a query. A scan applies them only to stored cells. */
@@ -186,17 +174,15 @@ final class HeldReads {
     }
     return context
         .peerFlags(query.selection())
-        .compose(
-            ofPeers ->
-                context
-                    .flags(query.asOfCommit())
-                    .map(
-                        own -> {
-                          var all = new ArrayList<>(ofPeers);
-                          all.addAll(own);
-                          all.removeIf(flag -> !query.selection().covers(flag.station()));
-                          return HeldValues.flags(all, query);
-                        }));
+        .compose(ofPeers ->
+            context
+                .flags(query.asOfCommit())
+                .map(own -> {
+                  var all = new ArrayList<>(ofPeers);
+                  all.addAll(own);
+                  all.removeIf(flag -> !query.selection().covers(flag.station()));
+                  return HeldValues.flags(all, query);
+                }));
   }
 
   /**
@@ -227,64 +213,59 @@ final class HeldReads {
     long start = readsLatest ? range.toMicros() : range.fromMicros();
     Map<StationKey, AnswerBatch> measured = new ConcurrentHashMap<>();
     return before(context, input, values, values.lacking(), start, Day.MICROS)
-        .compose(
-            found -> {
-              Map<StationKey, Set<Column>> emptied = new TreeMap<>(held);
-              emptied
-                  .keySet()
-                  .retainAll(
-                      readsLatest && query.quality() == Quality.REMOVE
-                          ? values.emptied()
-                          : Set.of());
-              return lastMeasured(
-                  context, query, emptied, measured, range.toMicros(), Day.MICROS, eventLoop);
-            })
+        .compose(found -> {
+          Map<StationKey, Set<Column>> emptied = new TreeMap<>(held);
+          emptied
+              .keySet()
+              .retainAll(
+                  readsLatest && query.quality() == Quality.REMOVE ? values.emptied() : Set.of());
+          return lastMeasured(
+              context, query, emptied, measured, range.toMicros(), Day.MICROS, eventLoop);
+        })
         .compose(found -> context.prepare(input, readsLatest))
-        .map(
-            rows -> {
-              List<AnswerBatch> earlier = List.copyOf(new TreeMap<>(measured).values());
-              String variant =
-                  DependentRead.hash(
-                      Stream.of(
-                          values.state(),
-                          flags.hash(),
-                          state(held, earlier),
-                          where,
-                          query.variables(),
-                          latest,
-                          query.limit(),
-                          forMeans,
-                          asked,
-                          endMicros));
-              boolean isWhole = !latest && query.limit() == 0;
-              PreparedRead reports =
-                  new ForwardingRead(new DependentRead(rows, variant, null)) {
-                    @Override
-                    public Future<AnswerStream> begin() {
-                      return rows.begin()
-                          .map(
-                              result ->
-                                  Result.of(
-                                      result,
-                                      values.copy(),
-                                      own -> new HeldBlocks(declared, own, flags, range),
-                                      earlier,
-                                      query,
-                                      forMeans,
-                                      endMicros,
-                                      eventLoop))
-                          .map(result -> isWhole ? new CountedResult(result) : result);
-                    }
-                  };
-              return isWhole
-                  ? reports
-                  : new FilteredRead(
-                      reports,
-                      latest && !readsLatest,
-                      latest ? 0 : query.limit(),
-                      eventLoop,
-                      query.quality() == Quality.REMOVE ? held.keySet() : Set.of());
-            });
+        .map(rows -> {
+          List<AnswerBatch> earlier = List.copyOf(new TreeMap<>(measured).values());
+          String variant =
+              DependentRead.hash(
+                  Stream.of(
+                      values.state(),
+                      flags.hash(),
+                      state(held, earlier),
+                      where,
+                      query.variables(),
+                      latest,
+                      query.limit(),
+                      forMeans,
+                      asked,
+                      endMicros));
+          boolean isWhole = !latest && query.limit() == 0;
+          PreparedRead reports =
+              new ForwardingRead(new DependentRead(rows, variant, null)) {
+                @Override
+                public Future<AnswerStream> begin() {
+                  return rows.begin()
+                      .map(result ->
+                          Result.of(
+                              result,
+                              values.copy(),
+                              own -> new HeldBlocks(declared, own, flags, range),
+                              earlier,
+                              query,
+                              forMeans,
+                              endMicros,
+                              eventLoop))
+                      .map(result -> isWhole ? new CountedResult(result) : result);
+                }
+              };
+          return isWhole
+              ? reports
+              : new FilteredRead(
+                  reports,
+                  latest && !readsLatest,
+                  latest ? 0 : query.limit(),
+                  eventLoop,
+                  query.quality() == Quality.REMOVE ? held.keySet() : Set.of());
+        });
   }
 
   /**
@@ -320,19 +301,18 @@ final class HeldReads {
                 reports(aside, step, held, held, false, null, eventLoop)
                     .compose(read -> read.begin().andThen(begun -> read.close())),
             batch -> keepLastMeasured(query, batch, found))
-        .compose(
-            done -> {
-              Map<StationKey, Set<Column>> rest = new TreeMap<>(held);
-              rest.keySet().removeAll(found.keySet());
-              return lastMeasured(
-                  context,
-                  query,
-                  rest,
-                  found,
-                  from,
-                  (micros - from) * HeldBlocks.STEP_GROWTH,
-                  eventLoop);
-            });
+        .compose(done -> {
+          Map<StationKey, Set<Column>> rest = new TreeMap<>(held);
+          rest.keySet().removeAll(found.keySet());
+          return lastMeasured(
+              context,
+              query,
+              rest,
+              found,
+              from,
+              (micros - from) * HeldBlocks.STEP_GROWTH,
+              eventLoop);
+        });
   }
 
   private static void keepLastMeasured(
@@ -379,12 +359,11 @@ final class HeldReads {
     // A read may name an own column only if its rows have it.
     boolean readsAll =
         query.variables().stream()
-            .anyMatch(
-                name ->
-                    StoredNames.mayBeOwnColumn(name)
-                        && lacking.values().stream()
-                            .flatMap(Set::stream)
-                            .anyMatch(column -> column.variable().equals(name)));
+            .anyMatch(name ->
+                StoredNames.mayBeOwnColumn(name)
+                    && lacking.values().stream()
+                        .flatMap(Set::stream)
+                        .anyMatch(column -> column.variable().equals(name)));
     Query earlier =
         query.toBuilder()
             .selection(HeldValues.rows(lacking.keySet(), new TimeRange(from, micros)))
@@ -393,17 +372,14 @@ final class HeldReads {
             .build();
     var found = new HeldValues(lacking, Rules.NONE);
     return read(context, aside -> aside.query(earlier), batch -> found.begin(batch.rows()))
-        .compose(
-            done -> {
-              values.addAll(found);
-              return stepMicros == RECENT_MICROS
-                  ? everValued(context, found.lacking(), query.asOfCommit(), from)
-                  : Future.succeededFuture(found.lacking());
-            })
-        .compose(
-            rest ->
-                before(
-                    context, query, values, rest, from, (micros - from) * HeldBlocks.STEP_GROWTH));
+        .compose(done -> {
+          values.addAll(found);
+          return stepMicros == RECENT_MICROS
+              ? everValued(context, found.lacking(), query.asOfCommit(), from)
+              : Future.succeededFuture(found.lacking());
+        })
+        .compose(rest ->
+            before(context, query, values, rest, from, (micros - from) * HeldBlocks.STEP_GROWTH));
   }
 
   /** Those of some columns whose variable has a stored value at their station before a time. */
@@ -437,16 +413,15 @@ final class HeldReads {
                           IntStream.range(0, batch.rows().rows())
                               .mapToObj(batch.rows()::stationAt)
                               .forEach(keep))
-                  .recover(
-                      e -> {
-                        if (!StoredNames.isInvalid(e)) {
-                          return Future.failedFuture(e);
-                        }
-                        lacking
-                            .keySet()
-                            .forEach(keep); // no condition can test it, so the search goes on
-                        return Future.succeededFuture();
-                      });
+                  .recover(e -> {
+                    if (!StoredNames.isInvalid(e)) {
+                      return Future.failedFuture(e);
+                    }
+                    lacking
+                        .keySet()
+                        .forEach(keep); // no condition can test it, so the search goes on
+                    return Future.succeededFuture();
+                  });
             })
         .map(valued);
   }
@@ -461,11 +436,10 @@ final class HeldReads {
     Notices own = Notices.acceptingFailures();
     return open.apply(context.aside(own))
         .compose(result -> ResultDrain.into(result, rows))
-        .map(
-            done -> {
-              context.record(own.failures());
-              return null;
-            });
+        .map(done -> {
+          context.record(own.failures());
+          return null;
+        });
   }
 
   /**
@@ -552,30 +526,27 @@ final class HeldReads {
                 batch ->
                     filter
                         .apply(batch)
-                        .ifPresent(
-                            rows -> {
-                              var unused = encode.apply(rows);
-                            }));
+                        .ifPresent(rows -> {
+                          var unused = encode.apply(rows);
+                        }));
         return ResultDrain.first(
                 delegate, new HeldFeed(values, reports, stored.apply(values), all, reader))
-            .compose(
-                end ->
-                    workers.<@Nullable T>executeBlocking(
-                        () -> {
-                          reports.end();
-                          return null;
-                        },
-                        false));
+            .compose(end ->
+                workers.<@Nullable T>executeBlocking(
+                    () -> {
+                      reports.end();
+                      return null;
+                    },
+                    false));
       }
       return ResultDrain.first(delegate, batch -> advance(batch).map(encode))
-          .compose(
-              encoded -> {
-                ended = encoded == null;
-                return ended
-                    ? workers.<@Nullable T>executeBlocking(
-                        () -> advance(null).map(encode).orElse(null), false)
-                    : Future.succeededFuture(encoded);
-              });
+          .compose(encoded -> {
+            ended = encoded == null;
+            return ended
+                ? workers.<@Nullable T>executeBlocking(
+                    () -> advance(null).map(encode).orElse(null), false)
+                : Future.succeededFuture(encoded);
+          });
     }
 
     private Optional<AnswerBatch> advance(@Nullable AnswerBatch next) {

@@ -80,16 +80,13 @@ final class MissingData {
     List<String> networks = selection.networks().stream().sorted().toList();
     List<String> stations = selection.stations().stream().map(UnknownNames::spelling).toList();
     return inSequence(first("networks", result.absentNetworks(networks)), this::explainNetwork)
-        .compose(
-            done ->
-                inSequence(
-                    first("stations", result.absentStations(stations)), this::explainStation))
+        .compose(done ->
+            inSequence(first("stations", result.absentStations(stations)), this::explainStation))
         .compose(done -> isUnexplained() ? explainSelection() : succeededFuture())
-        .compose(
-            done ->
-                result.rows() > 0 || lines.isEmpty()
-                    ? inSequence(result.absentVariables(query.variables()), this::explainVariable)
-                    : succeededFuture())
+        .compose(done ->
+            result.rows() > 0 || lines.isEmpty()
+                ? inSequence(result.absentVariables(query.variables()), this::explainVariable)
+                : succeededFuture())
         .map(
             Notice.plain(
                 Severity.NOTE,
@@ -128,37 +125,34 @@ final class MissingData {
         new Selection(
             selection.range(), List.of(), Set.of(name), selection.bbox(), selection.where());
     return stations(own)
-        .compose(
-            known -> {
-              if (known.isEmpty()) {
-                return unknown.network(name).compose(this::report);
-              }
-              return selection.stations().isEmpty()
-                  ? explainKey("network " + name, own, known)
-                  : succeededFuture();
-            });
+        .compose(known -> {
+          if (known.isEmpty()) {
+            return unknown.network(name).compose(this::report);
+          }
+          return selection.stations().isEmpty()
+              ? explainKey("network " + name, own, known)
+              : succeededFuture();
+        });
   }
 
   private Future<Void> explainStation(String name) {
     StationSelector station = StationSelector.parse(name);
     Selection own = selection.withStations(List.of(station));
     return stations(own)
-        .compose(
-            known ->
-                known.isEmpty()
-                    ? explainUnselected(station)
-                    : explainKey("station " + name, own, known));
+        .compose(known ->
+            known.isEmpty()
+                ? explainUnselected(station)
+                : explainKey("station " + name, own, known));
   }
 
   private Future<Void> explainUnselected(StationSelector station) {
     return stations(Selection.ALL.withStations(List.of(station)))
-        .compose(
-            known ->
-                known.isEmpty()
-                    ? unknown.station(station)
-                    : succeededFuture(
-                        UnknownNames.inOtherNetwork(
-                            station, selection.networks(), known.stream().map(StationInfo::key))))
+        .compose(known ->
+            known.isEmpty()
+                ? unknown.station(station)
+                : succeededFuture(
+                    UnknownNames.inOtherNetwork(
+                        station, selection.networks(), known.stream().map(StationInfo::key))))
         .compose(this::report);
   }
 
@@ -167,15 +161,14 @@ final class MissingData {
       return succeededFuture();
     }
     return whyNoRows(" of " + subject, own, stations)
-        .compose(
-            why -> {
-              if (why.isPresent()) {
-                return report(why.get());
-              }
-              return result.rows() == 0
-                  ? succeededFuture()
-                  : report(ReadCode.ROWS_WITHOUT_RESULT.of(subject, variables(stations)));
-            });
+        .compose(why -> {
+          if (why.isPresent()) {
+            return report(why.get());
+          }
+          return result.rows() == 0
+              ? succeededFuture()
+              : report(ReadCode.ROWS_WITHOUT_RESULT.of(subject, variables(stations)));
+        });
   }
 
   /**
@@ -231,11 +224,10 @@ final class MissingData {
     var rows = new AtomicLong();
     return open(reason.getKey())
         .compose(read -> ResultDrain.into(read, batch -> rows.addAndGet(batch.rows().rows())))
-        .compose(
-            read ->
-                rows.get() > 0
-                    ? succeededFuture(reason.getValue())
-                    : firstWithRows(reasons, otherwise));
+        .compose(read ->
+            rows.get() > 0
+                ? succeededFuture(reason.getValue())
+                : firstWithRows(reasons, otherwise));
   }
 
   private Notice whyNoMatch(String of, List<StationInfo> stations) {
@@ -244,9 +236,8 @@ final class MissingData {
         .filter(name -> Derived.named(name).isEmpty())
         .filter(name -> !hasAny(stations, ResultSummary.spellings(name)))
         .findFirst()
-        .map(
-            name ->
-                ReadCode.TESTED_NOT_STORED.of(of, new Argument.Variable(name), variables(stations)))
+        .map(name ->
+            ReadCode.TESTED_NOT_STORED.of(of, new Argument.Variable(name), variables(stations)))
         .orElseGet(() -> ReadCode.NONE_MATCHES.of(of));
   }
 
@@ -254,12 +245,10 @@ final class MissingData {
     Set<String> ids = ResultSummary.spellings(name);
     return resolved(name)
         .map(ids::addAll)
-        .compose(
-            added ->
-                ResultSummary.isAmong(ids, result.variables())
-                    ? succeededFuture()
-                    : stations(selection)
-                        .compose(stations -> explainVariable(name, ids, stations)));
+        .compose(added ->
+            ResultSummary.isAmong(ids, result.variables())
+                ? succeededFuture()
+                : stations(selection).compose(stations -> explainVariable(name, ids, stations)));
   }
 
   private Future<Void> explainVariable(String name, Set<String> ids, List<StationInfo> stations) {
@@ -277,11 +266,10 @@ final class MissingData {
   private Future<List<String>> resolved(String name) {
     return open(probe(List.of(name)).build())
         .map(read -> StoredNames.columnsOf(read).stream().map(Column::variable).toList())
-        .recover(
-            e ->
-                e instanceof InvalidQueryException || StoredNames.isInvalid(e)
-                    ? succeededFuture(List.of())
-                    : Future.failedFuture(e));
+        .recover(e ->
+            e instanceof InvalidQueryException || StoredNames.isInvalid(e)
+                ? succeededFuture(List.of())
+                : Future.failedFuture(e));
   }
 
   private static boolean hasAny(List<StationInfo> stations, Set<String> ids) {

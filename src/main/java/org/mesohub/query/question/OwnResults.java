@@ -47,25 +47,25 @@ final class OwnResults {
 
   Future<StationResults> of(Question question) {
     return compute(question)
-        .map(
-            results -> {
-              results.notices.addAll(context.notices().own());
-              results.peers.addAll(context.notices().reported());
-              return results;
-            });
+        .map(results -> {
+          results.notices.addAll(context.notices().own());
+          results.peers.addAll(context.notices().reported());
+          return results;
+        });
   }
 
   private Future<StationResults> compute(Question question) {
-return switch (question) {
-case Question.Statistics statistics -> statistics(statistics);
-case Question.Report report -> report(report.request());
-case Question.Workbook workbook -> workbook(workbook);
-case Question.Check check -> check.request().run(context, answerer.workspaces(), done);
-case Question.Overview overview -> overview(overview.request());
-case Question.Table table -> table(table.query());
-case Question.Rows _, Question.Latest _, Question.Count _ -> throw Owners.declined("its result is rows");
-};
-}
+    return switch (question) {
+      case Question.Statistics statistics -> statistics(statistics);
+      case Question.Report report -> report(report.request());
+      case Question.Workbook workbook -> workbook(workbook);
+      case Question.Check check -> check.request().run(context, answerer.workspaces(), done);
+      case Question.Overview overview -> overview(overview.request());
+      case Question.Table table -> table(table.query());
+      case Question.Rows _, Question.Latest _, Question.Count _ ->
+          throw Owners.declined("its result is rows");
+    };
+  }
 
   private Future<StationResults> statistics(Question.Statistics question) {
     return StatisticsQuery.of(rows, question)
@@ -78,21 +78,19 @@ case Question.Rows _, Question.Latest _, Question.Count _ -> throw Owners.declin
     whenDone(memory::close);
     return query
         .prepare()
-        .compose(
-            read -> {
-              whenDone(read::close);
-              StatisticsResult input = query.open(vertx, read, answerer.workspaces());
-              whenDone(input::close);
-              return drain(input, results, memory).map(input);
-            })
-        .map(
-            input -> {
-              results.layout = GatheredStatistics.layout(query, input);
-              results.sources.include(input.sources());
-              results.removedValues = input.removedValues();
-              results.removalNotices.addAll(input.notices());
-              return results;
-            });
+        .compose(read -> {
+          whenDone(read::close);
+          StatisticsResult input = query.open(vertx, read, answerer.workspaces());
+          whenDone(input::close);
+          return drain(input, results, memory).map(input);
+        })
+        .map(input -> {
+          results.layout = GatheredStatistics.layout(query, input);
+          results.sources.include(input.sources());
+          results.removedValues = input.removedValues();
+          results.removalNotices.addAll(input.notices());
+          return results;
+        });
   }
 
   private void whenDone(Runnable release) {
@@ -101,23 +99,20 @@ case Question.Rows _, Question.Latest _, Question.Count _ -> throw Owners.declin
 
   private static Future<Void> drain(StatisticsResult input, StationResults into, Workspace memory) {
     return input
-        .next(
-            page -> {
-              memory.hold(into.statisticsBytes());
-              return into.statistics.addAll(StatisticsPage.of(page));
-            })
+        .next(page -> {
+          memory.hold(into.statisticsBytes());
+          return into.statistics.addAll(StatisticsPage.of(page));
+        })
         .compose(more -> more ? drain(input, into, memory) : Future.succeededFuture());
   }
 
   private Future<StationResults> report(ReportRequest request) {
     return rows.stations(request.selection())
-        .compose(
-            listed ->
-                listed.isEmpty()
-                    ? Future.succeededFuture(new StationResults())
-                    : ReportQuery.of(
-                            rows, request, listed, answerer.networks(), answerer.workspaces())
-                        .compose(query -> query.prepare().compose(read -> report(query, read))));
+        .compose(listed ->
+            listed.isEmpty()
+                ? Future.succeededFuture(new StationResults())
+                : ReportQuery.of(rows, request, listed, answerer.networks(), answerer.workspaces())
+                    .compose(query -> query.prepare().compose(read -> report(query, read))));
   }
 
   private Future<StationResults> report(ReportQuery query, PreparedRead read) {
@@ -149,25 +144,23 @@ case Question.Rows _, Question.Latest _, Question.Count _ -> throw Owners.declin
     whenDone(memory::close);
     return DerivedReads.prepare(rows, query, false, List.of())
         .compose(read -> read.begin().andThen(begun -> read.close()))
-        .compose(
-            input -> {
-              whenDone(input::close);
-              Reduction reduction = Reduction.of(query.hint(), input.header().columns());
-              Consumer<AnswerBatch> take =
-                  batch -> {
-                    reduction.add(batch);
-                    memory.hold(reduction.bytes());
-                  };
-              return ResultDrain.into(input, take)
-                  .compose(read -> vertx.executeBlocking(reduction::rows, false))
-                  .map(
-                      needed -> {
-                        var results = new StationResults();
-                        results.columns = input.header().columns();
-                        results.rows.addAll(needed);
-                        results.sources.include(input.sources());
-                        return results;
-                      });
-            });
+        .compose(input -> {
+          whenDone(input::close);
+          Reduction reduction = Reduction.of(query.hint(), input.header().columns());
+          Consumer<AnswerBatch> take =
+              batch -> {
+                reduction.add(batch);
+                memory.hold(reduction.bytes());
+              };
+          return ResultDrain.into(input, take)
+              .compose(read -> vertx.executeBlocking(reduction::rows, false))
+              .map(needed -> {
+                var results = new StationResults();
+                results.columns = input.header().columns();
+                results.rows.addAll(needed);
+                results.sources.include(input.sources());
+                return results;
+              });
+        });
   }
 }

@@ -90,18 +90,16 @@ final class OwnersReport implements ReportAnswer {
 
     return fromRows
         .get()
-        .compose(
-            query ->
-                query
-                    .prepare()
-                    .map(
-                        read -> {
-                          peers = query::peers;
-                          closed.thenRun(read::close);
-                          ReportAnswer.Result result = query.open(vertx, read, workspaces);
-                          closed.thenRun(result::close);
-                          return result;
-                        }));
+        .compose(query ->
+            query
+                .prepare()
+                .map(read -> {
+                  peers = query::peers;
+                  closed.thenRun(read::close);
+                  ReportAnswer.Result result = query.open(vertx, read, workspaces);
+                  closed.thenRun(result::close);
+                  return result;
+                }));
   }
 
   @Override

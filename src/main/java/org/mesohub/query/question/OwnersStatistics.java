@@ -68,12 +68,11 @@ record OwnersStatistics(
       return begun != null
           ? begun.next(encode)
           : begin()
-              .compose(
-                  opened -> {
-                    input = opened;
-                    closed.thenRun(opened::close);
-                    return opened.next(encode);
-                  });
+              .compose(opened -> {
+                input = opened;
+                closed.thenRun(opened::close);
+                return opened.next(encode);
+              });
     }
 
     private Future<StatisticsResult> begin() {
@@ -87,15 +86,13 @@ record OwnersStatistics(
 
       return fromRows
           .get()
-          .compose(
-              query ->
-                  query
-                      .prepare()
-                      .map(
-                          read -> {
-                            closed.thenRun(read::close);
-                            return query.open(vertx, read, workspaces);
-                          }));
+          .compose(query ->
+              query
+                  .prepare()
+                  .map(read -> {
+                    closed.thenRun(read::close);
+                    return query.open(vertx, read, workspaces);
+                  }));
     }
 
     private StatisticsResult input() {

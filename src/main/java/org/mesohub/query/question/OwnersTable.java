@@ -62,12 +62,11 @@ final class OwnersTable extends ForwardingRead {
         () ->
             fromRows
                 .get()
-                .compose(
-                    read -> {
-                      Future<AnswerStream> begun = read.begin();
-                      closed.thenRun(read::close);
-                      return begun;
-                    }));
+                .compose(read -> {
+                  Future<AnswerStream> begun = read.begin();
+                  closed.thenRun(read::close);
+                  return begun;
+                }));
   }
 
   @Override

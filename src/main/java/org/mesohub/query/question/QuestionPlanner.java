@@ -30,11 +30,8 @@ final class QuestionPlanner {
     return context
         .version()
         .compose(current -> answerer.owners().plan(rows(question), reader))
-        .map(
-            plan ->
-                question instanceof Question.Overview
-                    ? forOverview(plan, context.nowMicros())
-                    : plan);
+        .map(plan ->
+            question instanceof Question.Overview ? forOverview(plan, context.nowMicros()) : plan);
   }
 
   /**

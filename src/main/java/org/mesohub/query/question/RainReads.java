@@ -149,11 +149,10 @@ public final class RainReads {
               columns.equals(delegate.header().columns())
                   ? encode
                   : batch -> encode.apply(batch.alignedWith(columns)))
-          .<@Nullable T>compose(
-              value -> {
-                hasEnded = value == null;
-                return hasEnded ? next(encode) : Future.succeededFuture(value);
-              });
+          .<@Nullable T>compose(value -> {
+            hasEnded = value == null;
+            return hasEnded ? next(encode) : Future.succeededFuture(value);
+          });
     }
   }
 }

@@ -74,16 +74,15 @@ final class RecentFindings {
       return Future.fromCompletionStage(running, eventLoop).recover(failure -> check.get());
     }
     return Futures.attempt(check::get)
-        .andThen(
-            events -> {
-              if (events.succeeded()) {
-                own.complete(events.result());
-                CHECKS.replace(key, own, own); // weighs it again
-              } else {
-                CHECKS.remove(key, own);
-                own.completeExceptionally(events.cause());
-              }
-            });
+        .andThen(events -> {
+          if (events.succeeded()) {
+            own.complete(events.result());
+            CHECKS.replace(key, own, own); // weighs it again
+          } else {
+            CHECKS.remove(key, own);
+            own.completeExceptionally(events.cause());
+          }
+        });
   }
 
   private static Future<String> key(ReadContext context, Selection rows, String variant) {
@@ -103,11 +102,10 @@ final class RecentFindings {
   private static Future<Object> name(ReadContext context, Selection rows) {
     return context
         .prepare(Query.of(rows), false)
-        .map(
-            prepared -> {
-              Object name = Objects.requireNonNullElseGet(prepared.name(), UUID::randomUUID);
-              prepared.close();
-              return name;
-            });
+        .map(prepared -> {
+          Object name = Objects.requireNonNullElseGet(prepared.name(), UUID::randomUUID);
+          prepared.close();
+          return name;
+        });
   }
 }

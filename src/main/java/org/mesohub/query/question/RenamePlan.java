@@ -96,15 +96,14 @@ final class RenamePlan {
       checked =
           checked
               .compose(before -> pair.repeatsRain(context))
-              .map(
-                  repeats -> {
-                    if (repeats) {
-                      throw ApiException.invalid(
-                          ChangeCode.JOIN_ADDS_GAUGES.of(
-                              pair.earlier(), pair.later(), time(pair.overlap().fromMicros())));
-                    }
-                    return pair;
-                  });
+              .map(repeats -> {
+                if (repeats) {
+                  throw ApiException.invalid(
+                      ChangeCode.JOIN_ADDS_GAUGES.of(
+                          pair.earlier(), pair.later(), time(pair.overlap().fromMicros())));
+                }
+                return pair;
+              });
     }
     return checked;
   }

@@ -44,11 +44,10 @@ record ReportFindings(List<String> events, List<Notice> notices) {
     ReadContext local = context.aside().local();
     return context
         .asksPeers(rows)
-        .compose(
-            remote ->
-                remote
-                    ? check(context, rows, workspaces)
-                    : RecentFindings.of(local, rows, variant, () -> check(local, rows, workspaces)))
+        .compose(remote ->
+            remote
+                ? check(context, rows, workspaces)
+                : RecentFindings.of(local, rows, variant, () -> check(local, rows, workspaces)))
         .map(ReportFindings::summarize)
         .otherwise(e -> new ReportFindings(List.of(), List.of(unchecked(e))));
   }
@@ -73,10 +72,8 @@ record ReportFindings(List<String> events, List<Notice> notices) {
     Query values = rows.units("dictionary").quality(Quality.REMOVE).build();
     return new CheckQuery(values, ZoneOffset.UTC, true, System.currentTimeMillis() * 1_000)
         .start(context.aside(cluster -> Notice.plain(Severity.ERROR, UNREAD)), workspaces, done)
-        .recover(
-            e ->
-                Future.failedFuture(
-                    done.isDone() ? ApiException.unavailable("that took too long") : e))
+        .recover(e ->
+            Future.failedFuture(done.isDone() ? ApiException.unavailable("that took too long") : e))
         .andThen(ended -> done.complete(null))
         .map(ReportFindings::complete);
   }

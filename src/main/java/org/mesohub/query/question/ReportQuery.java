@@ -101,10 +101,9 @@ final class ReportQuery implements ReportAnswer {
     long end = Math.min(site.rows().toMicros(), checked.range().toMicros() + 3 * Day.MICROS);
     return ReportFindings.of(context, checked, view.key() + " " + end, workspaces)
         .map(findings -> new Subject(request, site, network, view.key(), findings))
-        .compose(
-            subject ->
-                StatisticsQuery.of(context, new Question.Statistics(options, request.nowMicros()))
-                    .map(record -> new ReportQuery(context, subject, record, zone)));
+        .compose(subject ->
+            StatisticsQuery.of(context, new Question.Statistics(options, request.nowMicros()))
+                .map(record -> new ReportQuery(context, subject, record, zone)));
   }
 
   /** The one listed station that has rows; throws as {@link ReportRequest#only} does. */
@@ -189,31 +188,28 @@ final class ReportQuery implements ReportAnswer {
     private Future<Void> read(StatisticsOptions options) {
       return StatisticsQuery.of(
               context, new Question.Statistics(options, subject.request.nowMicros()))
-          .compose(
-              query ->
-                  query
-                      .prepare()
-                      .compose(
-                          read -> {
-                            closed.thenRun(read::close);
-                            StatisticsResult statistics = query.open(vertx, read, workspaces);
-                            closed.thenRun(statistics::close);
-                            return drain(statistics);
-                          }));
+          .compose(query ->
+              query
+                  .prepare()
+                  .compose(read -> {
+                    closed.thenRun(read::close);
+                    StatisticsResult statistics = query.open(vertx, read, workspaces);
+                    closed.thenRun(statistics::close);
+                    return drain(statistics);
+                  }));
     }
 
     private Future<Void> drain(StatisticsResult statistics) {
       return statistics
           .next(this::add)
-          .compose(
-              more -> {
-                if (more) {
-                  return drain(statistics);
-                }
-                finished.add(statistics);
-                statistics.close();
-                return Future.succeededFuture();
-              });
+          .compose(more -> {
+            if (more) {
+              return drain(statistics);
+            }
+            finished.add(statistics);
+            statistics.close();
+            return Future.succeededFuture();
+          });
     }
 
     private boolean add(List<StatisticsRow> page) {

@@ -84,48 +84,44 @@ record RuleComparison(
   /** Compares a rule with the columns of its period, or of all times if that has none of them. */
   private Future<?> compare(Edit edit, Target target) {
     return columns(edit)
-        .compose(
-            own -> {
-              if (own.stream().anyMatch(target::covers)) {
-                return Future.succeededFuture(own);
-              }
-              return warnOfNoValues(edit, target, !own.isEmpty())
-                  .compose(warned -> columns(edit.station(), TimeRange.ALL));
-            })
+        .compose(own -> {
+          if (own.stream().anyMatch(target::covers)) {
+            return Future.succeededFuture(own);
+          }
+          return warnOfNoValues(edit, target, !own.isEmpty())
+              .compose(warned -> columns(edit.station(), TimeRange.ALL));
+        })
         .compose(stored -> coverCopies(edit, stored).map(stored))
-        .compose(
-            stored -> {
-              check(edit, target, stored);
-              warnOfStatistics(edit, target, stored);
-              return warn(
+        .compose(stored -> {
+          check(edit, target, stored);
+          warnOfStatistics(edit, target, stored);
+          return warn(
+                  edit,
+                  ChangeCode.RULE_OMITS_COLUMNS,
+                  extremes(edit, target, stored),
+                  Column::variable)
+              .compose(done ->
+                  warn(
                       edit,
-                      ChangeCode.RULE_OMITS_COLUMNS,
-                      extremes(edit, target, stored),
-                      Column::variable)
-                  .compose(
-                      done ->
-                          warn(
-                              edit,
-                              ChangeCode.RULE_OMITS_COPIES,
-                              copies(edit, target, stored),
-                              VariableDictionary::label));
-            });
+                      ChangeCode.RULE_OMITS_COPIES,
+                      copies(edit, target, stored),
+                      VariableDictionary::label));
+        });
   }
 
   /** Names those of some omitted columns that have values. */
   private Future<?> warn(
       Edit edit, ChangeCode code, List<Column> omitted, Function<Column, String> name) {
     return withValues(edit, omitted)
-        .map(
-            columns -> {
-              List<String> names = columns.stream().map(name).distinct().toList();
-              return !names.isEmpty()
-                  && warnings.add(
-                      code.of(
-                          new Argument.Variable(Target.of((Change.Rule) edit.change()).toString()),
-                          edit.station(),
-                          "%.500s".formatted(String.join(", ", names))));
-            });
+        .map(columns -> {
+          List<String> names = columns.stream().map(name).distinct().toList();
+          return !names.isEmpty()
+              && warnings.add(
+                  code.of(
+                      new Argument.Variable(Target.of((Change.Rule) edit.change()).toString()),
+                      edit.station(),
+                      "%.500s".formatted(String.join(", ", names))));
+        });
   }
 
   /** A read also lists the columns whose values have all been moved or withdrawn. */
@@ -201,51 +197,41 @@ record RuleComparison(
     }
     return context
         .query(Query.builder(rows(edit.station(), TimeRange.ALL)).rules(RuleMode.RAW).build())
-        .compose(
-            result ->
-                result
-                    .next(batch -> CopiedColumns.in(batch.rows()))
-                    .andThen(read -> result.close()))
-        .map(
-            copies -> {
-              repeat(edit, copies == null ? Map.of() : copies, stored);
-              return true;
-            });
+        .compose(result ->
+            result.next(batch -> CopiedColumns.in(batch.rows())).andThen(read -> result.close()))
+        .map(copies -> {
+          repeat(edit, copies == null ? Map.of() : copies, stored);
+          return true;
+        });
   }
 
   private void repeat(Edit edit, Map<Column, Column> copies, List<Column> stored) {
     var rule = (Change.Rule) edit.change();
     Target target = Target.of(rule);
-    copies.forEach(
-        (column, copy) -> {
-          if (target.covers(column)
-              && !isCovered(edit, copy)
-              && hasSameEffect(rule, column, copy)) {
-            Edit added = edit.with(CopiedColumns.ruleFor(copy, rule, stored));
-            try {
-              check(added, Target.of((Change.Rule) added.change()), stored);
-            } catch (ApiException unfit) {
-              warnings.add(
-                  Notice.warning(
-                      "the copy %s is not covered: %s"
-                          .formatted(copy.variable(), unfit.getMessage())));
-              return;
-            }
-            rules.add(added);
-            repeat(added, copies, stored);
-          }
-        });
+    copies.forEach((column, copy) -> {
+      if (target.covers(column) && !isCovered(edit, copy) && hasSameEffect(rule, column, copy)) {
+        Edit added = edit.with(CopiedColumns.ruleFor(copy, rule, stored));
+        try {
+          check(added, Target.of((Change.Rule) added.change()), stored);
+        } catch (ApiException unfit) {
+          warnings.add(
+              Notice.warning(
+                  "the copy %s is not covered: %s".formatted(copy.variable(), unfit.getMessage())));
+          return;
+        }
+        rules.add(added);
+        repeat(added, copies, stored);
+      }
+    });
   }
 
   /** Calms and saturation are recognized only in the columns of the dictionary. */
   private static boolean hasSameEffect(Change.Rule rule, Column column, Column copy) {
     return !(rule instanceof Change.Adjust adjust)
         || Stream.of(column.variable(), copy.variable())
-            .noneMatch(
-                name ->
-                    name.equals("relative_humidity")
-                        || (name.startsWith("wind_")
-                            && adjust.operation() == Change.Operation.OFFSET));
+            .noneMatch(name ->
+                name.equals("relative_humidity")
+                    || (name.startsWith("wind_") && adjust.operation() == Change.Operation.OFFSET));
   }
 
   /** The columns that may be copies, although their names or first values do not show it. */
@@ -281,9 +267,8 @@ record RuleComparison(
   private boolean isCovered(Edit like, Column column) {
     return rules.stream()
         .filter(edit -> edit.station().equals(like.station()) && edit.overlaps(like.period()))
-        .map(
-            edit ->
-                edit.change() instanceof Change.Rule rule ? Target.parse(rule.variable()) : null)
+        .map(edit ->
+            edit.change() instanceof Change.Rule rule ? Target.parse(rule.variable()) : null)
         .anyMatch(target -> target != null && target.covers(column));
   }
 
@@ -294,13 +279,11 @@ record RuleComparison(
     }
     return context
         .peerAdjustments(rows(edit.station(), edit.period()))
-        .map(
-            known ->
-                known.stream()
-                    .filter(
-                        one -> one.change() instanceof Change.Adjust && Overlaps.exist(edit, one))
-                    .map(one -> Overlaps.warning(edit, one))
-                    .toList())
+        .map(known ->
+            known.stream()
+                .filter(one -> one.change() instanceof Change.Adjust && Overlaps.exist(edit, one))
+                .map(one -> Overlaps.warning(edit, one))
+                .toList())
         .otherwise(failure -> List.of(PeerRules.notCompared(failure)))
         .map(texts -> warnings.addAll(texts.stream().map(Notice::warning).toList()));
   }
@@ -340,15 +323,12 @@ record RuleComparison(
     Future<List<Column>> own = columns(rule.station(), rule.period());
     return reach.equals(rule.period())
         ? own
-        : own.compose(
-            inside ->
-                columns(rule.station(), reach)
-                    .map(
-                        all ->
-                            all.stream()
-                                .filter(
-                                    one -> inside.contains(one) || IntervalExtremes.coversDay(one))
-                                .toList()));
+        : own.compose(inside ->
+            columns(rule.station(), reach)
+                .map(all ->
+                    all.stream()
+                        .filter(one -> inside.contains(one) || IntervalExtremes.coversDay(one))
+                        .toList()));
   }
 
   private static Selection rows(StationKey station, TimeRange range) {
@@ -360,17 +340,16 @@ record RuleComparison(
   private Future<?> warnOfNoValues(Edit edit, Target target, boolean hasReports) {
     return context
         .held()
-        .map(
-            held -> {
-              boolean holds =
-                  held.getOrDefault(edit.station(), Set.of()).stream().anyMatch(target::covers);
-              if (!(holds && hasReports && edit.change() instanceof Change.Flag)) {
-                warnings.add(
-                    ChangeCode.RULE_WITHOUT_VALUES.of(
-                        edit.station(), new Argument.Variable(target.toString())));
-              }
-              return warnings;
-            });
+        .map(held -> {
+          boolean holds =
+              held.getOrDefault(edit.station(), Set.of()).stream().anyMatch(target::covers);
+          if (!(holds && hasReports && edit.change() instanceof Change.Flag)) {
+            warnings.add(
+                ChangeCode.RULE_WITHOUT_VALUES.of(
+                    edit.station(), new Argument.Variable(target.toString())));
+          }
+          return warnings;
+        });
   }
 
   private Future<List<Column>> columns(StationKey station, TimeRange range) {

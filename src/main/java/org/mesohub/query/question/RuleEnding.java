@@ -30,10 +30,8 @@ public record RuleEnding(String id, long timeMicros) {
         listed.stream()
             .filter(endings::ends)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    invalid(
-                        "the flag or adjustment is not in force after that time; list them again"));
+            .orElseThrow(() ->
+                invalid("the flag or adjustment is not in force after that time; list them again"));
     if (timeMicros <= rule.period().fromMicros()) {
       throw ApiException.invalidField("time_us", ChangeCode.END_BEFORE_START.of());
     }

@@ -43,25 +43,22 @@ final class SelectedStations {
   /** Spares the timelines of the many stations that never were inside a box. */
   private static Stream<Entry> candidates(List<StationInfo> listed, @Nullable BoundingBox box) {
     return listed.stream()
-        .filter(
-            one ->
-                box == null
-                    || !StationTimeline.isPlain(one.history(), one.description(), one.places())
-                    || isInside(one, box))
-        .map(
-            one ->
-                new Entry(one, StationTimeline.of(one.history(), one.description(), one.places())));
+        .filter(one ->
+            box == null
+                || !StationTimeline.isPlain(one.history(), one.description(), one.places())
+                || isInside(one, box))
+        .map(one ->
+            new Entry(one, StationTimeline.of(one.history(), one.description(), one.places())));
   }
 
   private static List<Entry> inside(Stream<Entry> all, @Nullable BoundingBox box) {
     return box == null
         ? all.toList()
         : all.map(one -> new Entry(one.info, one.timeline.where(period -> isInside(period, box))))
-            .filter(
-                one ->
-                    !one.timeline.selected().isEmpty()
-                        || one.timeline.unplaced().periods().stream()
-                            .anyMatch(period -> isInside(period, box)))
+            .filter(one ->
+                !one.timeline.selected().isEmpty()
+                    || one.timeline.unplaced().periods().stream()
+                        .anyMatch(period -> isInside(period, box)))
             .toList();
   }
 

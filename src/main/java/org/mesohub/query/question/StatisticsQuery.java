@@ -68,30 +68,24 @@ public final class StatisticsQuery implements StatisticsAnswer {
     }
     options.units = OverStations.units(options.units);
     return plain(context, options, now)
-        .map(
-            query -> {
-              Supplier<OverStations> stage = () -> new OverStations(query.request(), options.by);
-              var pooled =
-                  new Staged(
-                      (workers, bytes) -> stage.get(),
-                      stage.get().columns(),
-                      List.of(),
-                      options.by);
-              return new StatisticsQuery(query.plan, query.rows, query.question, pooled);
-            });
+        .map(query -> {
+          Supplier<OverStations> stage = () -> new OverStations(query.request(), options.by);
+          var pooled =
+              new Staged(
+                  (workers, bytes) -> stage.get(), stage.get().columns(), List.of(), options.by);
+          return new StatisticsQuery(query.plan, query.rows, query.question, pooled);
+        });
   }
 
   /** Resolves the names of the variables, which changes {@code options}. */
   private static Future<StatisticsQuery> plain(
       ReadContext context, StatisticsOptions options, long nowMicros) {
     return StatisticsReads.of(context, options, nowMicros)
-        .compose(
-            plan ->
-                plan.resolve()
-                    .map(
-                        rows ->
-                            new StatisticsQuery(
-                                plan, rows, new Question.Statistics(options, nowMicros), null)));
+        .compose(plan ->
+            plan.resolve()
+                .map(rows ->
+                    new StatisticsQuery(
+                        plan, rows, new Question.Statistics(options, nowMicros), null)));
   }
 
   private static Future<StatisticsQuery> indices(
@@ -99,30 +93,29 @@ public final class StatisticsQuery implements StatisticsAnswer {
     var request = new IndexRequest(question.options(), question.nowMicros());
     StatisticsOptions daily = request.statistics();
     return SelectedStations.of(context, daily.selection, daily.asOfCommit)
-        .compose(
-            listed -> {
-              List<IndexRequest.Site> sites =
-                  listed.stream()
-                      .filter(one -> one.info().rows() > 0)
-                      .map(StatisticsQuery::site)
-                      .toList();
-              if (context.notices().isComplete()) {
-                request.check(sites);
-              }
-              String variant =
-                  DependentRead.hash(
-                      Stream.concat(
-                          Stream.of(request.cacheKey()),
-                          sites.stream().map(one -> List.of(one.key(), one.timeline()))));
-              var staged =
-                  new Staged(
-                      (workers, bytes) -> request.stage(sites, workers, bytes),
-                      request.statisticColumns(),
-                      request.columns(),
-                      variant);
-              return plain(context, daily, question.nowMicros())
-                  .map(query -> new StatisticsQuery(query.plan, query.rows, question, staged));
-            });
+        .compose(listed -> {
+          List<IndexRequest.Site> sites =
+              listed.stream()
+                  .filter(one -> one.info().rows() > 0)
+                  .map(StatisticsQuery::site)
+                  .toList();
+          if (context.notices().isComplete()) {
+            request.check(sites);
+          }
+          String variant =
+              DependentRead.hash(
+                  Stream.concat(
+                      Stream.of(request.cacheKey()),
+                      sites.stream().map(one -> List.of(one.key(), one.timeline()))));
+          var staged =
+              new Staged(
+                  (workers, bytes) -> request.stage(sites, workers, bytes),
+                  request.statisticColumns(),
+                  request.columns(),
+                  variant);
+          return plain(context, daily, question.nowMicros())
+              .map(query -> new StatisticsQuery(query.plan, query.rows, question, staged));
+        });
   }
 
   private static IndexRequest.Site site(SelectedStations.Entry entry) {

@@ -39,9 +39,8 @@ record StatisticsReads(
   static Future<StatisticsReads> of(
       ReadContext context, StatisticsOptions options, long nowMicros) {
     return StoredNames.resolveSubjects(context, options)
-        .compose(
-            resolved ->
-                hasRows(context, new StatisticsRequest(resolved, nowMicros).rowsInProgress()))
+        .compose(resolved ->
+            hasRows(context, new StatisticsRequest(resolved, nowMicros).rowsInProgress()))
         .compose(untilNow -> of(context, new StatisticsRequest(options, nowMicros, untilNow)));
   }
 
@@ -52,15 +51,13 @@ record StatisticsReads(
     }
     return context
         .hasPeers()
-        .compose(
-            hasPeers ->
-                !hasPeers
-                    ? context
-                        .query(rows)
-                        .compose(
-                            result -> result.next(batch -> true).andThen(done -> result.close()))
-                        .map(first -> first != null)
-                    : Future.succeededFuture(true))
+        .compose(hasPeers ->
+            !hasPeers
+                ? context
+                    .query(rows)
+                    .compose(result -> result.next(batch -> true).andThen(done -> result.close()))
+                    .map(first -> first != null)
+                : Future.succeededFuture(true))
         // The read of the statistics reports a failure, if it affects their rows.
         .otherwise(true);
   }
@@ -77,12 +74,11 @@ record StatisticsReads(
       return withSchedules(context, request, rows);
     }
     return listed(context, rows, request.query().asOfCommit(), TimeRange.ALL)
-        .map(
-            listed -> {
-              List<StationFacts> facts = facts(request, listed).toList();
-              request.checkSize(facts);
-              return new StatisticsReads(context, request, facts);
-            });
+        .map(listed -> {
+          List<StationFacts> facts = facts(request, listed).toList();
+          request.checkSize(facts);
+          return new StatisticsReads(context, request, facts);
+        });
   }
 
   /**
@@ -104,25 +100,22 @@ record StatisticsReads(
     Function<ReadContext, Future<StatisticsReads>> list =
         view ->
             listed(view, rows, commit, range)
-                .map(
-                    all ->
-                        new StatisticsReads(
-                            context, request, facts(request, all).filter(isScheduled).toList()));
+                .map(all ->
+                    new StatisticsReads(
+                        context, request, facts(request, all).filter(isScheduled).toList()));
     Function<Map<StationKey, RecordHistory>, Future<StatisticsReads>> own =
         histories ->
             histories.values().stream()
-                    .anyMatch(
-                        one ->
-                            hasSchedule(one, readsCounters)
-                                || (readsRain && !GaugeRecord.of(one).isEmpty()))
+                    .anyMatch(one ->
+                        hasSchedule(one, readsCounters)
+                            || (readsRain && !GaugeRecord.of(one).isEmpty()))
                 ? list.apply(context.local())
                 : Future.succeededFuture(new StatisticsReads(context, request, List.of()));
     return (commit == 0 ? context.asksPeers(rows.withRange(range)) : Future.succeededFuture(false))
-        .compose(
-            asks ->
-                asks
-                    ? list.apply(context.tentative(ReadCode.NO_INTERVALS))
-                    : histories(context, rows, commit).compose(own));
+        .compose(asks ->
+            asks
+                ? list.apply(context.tentative(ReadCode.NO_INTERVALS))
+                : histories(context, rows, commit).compose(own));
   }
 
   /** Skips lost chunks: the read of the rows reports those that concern it. */
@@ -138,11 +131,8 @@ record StatisticsReads(
     return context
         .histories(new StationEdits.Filter(rows, Set.of(), false, commit, network -> true))
         .<Map<StationKey, RecordHistory>>map(all -> all)
-        .recover(
-            e ->
-                StoredNames.isInvalid(e)
-                    ? Future.succeededFuture(Map.of())
-                    : Future.failedFuture(e));
+        .recover(e ->
+            StoredNames.isInvalid(e) ? Future.succeededFuture(Map.of()) : Future.failedFuture(e));
   }
 
   private static Stream<StationFacts> facts(
@@ -198,16 +188,15 @@ record StatisticsReads(
             Stream.concat(
                 Stream.of(request.cacheKey()),
                 stations.stream()
-                    .map(
-                        one ->
-                            List.of(
-                                one.key(),
-                                one.zone(),
-                                one.longitude(),
-                                one.zoneChanged(),
-                                one.intervals(),
-                                one.gauges(),
-                                one.variables()))));
+                    .map(one ->
+                        List.of(
+                            one.key(),
+                            one.zone(),
+                            one.longitude(),
+                            one.zoneChanged(),
+                            one.intervals(),
+                            one.gauges(),
+                            one.variables()))));
     Future<PreparedRead> read =
         DerivedReads.prepareResolved(context, query, request.widestRange(), request.derived());
     return read.map(rows -> new DependentRead(earlier.before(rows), variant, null));

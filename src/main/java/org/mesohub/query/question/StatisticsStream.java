@@ -75,11 +75,10 @@ public final class StatisticsStream {
     int count =
         PAGE_VALUES / ((isStaged ? STAGED_KEY_VALUES : KEY_VALUES) + request.columns().size());
     return (page == null ? compute(all, count) : page)
-        .compose(
-            rows -> {
-              page = rows.size() < count ? Future.succeededFuture(List.of()) : compute(all, count);
-              return vertx.executeBlocking(() -> encode.apply(rows), false);
-            });
+        .compose(rows -> {
+          page = rows.size() < count ? Future.succeededFuture(List.of()) : compute(all, count);
+          return vertx.executeBlocking(() -> encode.apply(rows), false);
+        });
   }
 
   private Future<List<StatisticsRow>> compute(Future<Aggregation> all, int count) {

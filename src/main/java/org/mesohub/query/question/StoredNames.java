@@ -69,11 +69,10 @@ public final class StoredNames {
     }
     Query rows = Query.builder(options.selection).asOfCommit(options.asOfCommit).build();
     return inSequence(options.variables, name -> subject(context, rows, name.strip()))
-        .map(
-            subjects -> {
-              options.variables = subjects;
-              return options;
-            });
+        .map(subjects -> {
+          options.variables = subjects;
+          return options;
+        });
   }
 
   /** A common name of several variables is one subject. */
@@ -85,18 +84,15 @@ public final class StoredNames {
     }
     return variables(context, rows, name)
         // The dictionary's name of a logger's extreme includes the own column.
-        .map(
-            ids ->
-                ids.size() == 2
-                        && LoggedStatistic.extremeNamed(name).equals(Optional.of(ids.get(1)))
-                    ? ids.subList(1, 2)
-                    : ids)
+        .map(ids ->
+            ids.size() == 2 && LoggedStatistic.extremeNamed(name).equals(Optional.of(ids.get(1)))
+                ? ids.subList(1, 2)
+                : ids)
         .map(ids -> unambiguous(name, ids))
-        .map(
-            ids ->
-                ids.size() == 1
-                    ? ids.get(0)
-                    : ids.contains(PlainNames.PRECIPITATION) ? Subject.PRECIPITATION : WIND);
+        .map(ids ->
+            ids.size() == 1
+                ? ids.get(0)
+                : ids.contains(PlainNames.PRECIPITATION) ? Subject.PRECIPITATION : WIND);
   }
 
   /** The variables of a name if no column has it; empty if it stands only for itself. */
@@ -124,11 +120,10 @@ public final class StoredNames {
     }
     return context
         .variablesOf(name, query.selection().namedNetworks())
-        .map(
-            recorded ->
-                recorded.isEmpty()
-                    ? LoggedStatistic.extremeNamed(name).map(List::of).orElse(meant(name))
-                    : recorded);
+        .map(recorded ->
+            recorded.isEmpty()
+                ? LoggedStatistic.extremeNamed(name).map(List::of).orElse(meant(name))
+                : recorded);
   }
 
   private static Future<List<String>> variables(ReadContext context, Query query, String name) {
@@ -141,11 +136,10 @@ public final class StoredNames {
       return Future.succeededFuture(List.of(name));
     }
     return columns(context, query, List.of(name))
-        .compose(
-            columns ->
-                has(columns, name)
-                    ? ownOrBoth(context, query, name, meant)
-                    : Future.succeededFuture(meant))
+        .compose(columns ->
+            has(columns, name)
+                ? ownOrBoth(context, query, name, meant)
+                : Future.succeededFuture(meant))
         .recover(e -> isInvalid(e) ? Future.succeededFuture(meant) : Future.failedFuture(e));
   }
 
@@ -224,24 +218,23 @@ public final class StoredNames {
     return context
         .tentative(ReadCode.NO_OWN_COLUMNS)
         .stations(query.selection().filteredBy(query.selection().bbox(), List.of()))
-        .map(
-            stations -> {
-              for (NodeApi.StationInfo station : stations) {
-                List<String> stored = station.variables();
-                List<String> gauges =
-                    VariableNames.common(word).stream().filter(stored::contains).toList();
-                if (!gauges.isEmpty()
-                    && !stored.contains(word)
-                    && stored.stream()
-                        .noneMatch(
-                            id -> PlainNames.plainVariable(id).equals(PlainNames.PRECIPITATION))) {
-                  throw ApiException.invalid(
-                      "condition on %s: station %s has a rain counter, and no amounts; write %s to test its readings, or %s to test only amounts"
-                          .formatted(word, station.key(), gauges.get(0), PlainNames.PRECIPITATION));
-                }
-              }
-              return stations;
-            });
+        .map(stations -> {
+          for (NodeApi.StationInfo station : stations) {
+            List<String> stored = station.variables();
+            List<String> gauges =
+                VariableNames.common(word).stream().filter(stored::contains).toList();
+            if (!gauges.isEmpty()
+                && !stored.contains(word)
+                && stored.stream()
+                    .noneMatch(
+                        id -> PlainNames.plainVariable(id).equals(PlainNames.PRECIPITATION))) {
+              throw ApiException.invalid(
+                  "condition on %s: station %s has a rain counter, and no amounts; write %s to test its readings, or %s to test only amounts"
+                      .formatted(word, station.key(), gauges.get(0), PlainNames.PRECIPITATION));
+            }
+          }
+          return stations;
+        });
   }
 
   /** One station's own column must not hide the variables that its name means at the others. */
@@ -252,24 +245,22 @@ public final class StoredNames {
         .aside(cluster -> ReadCode.NAME_UNRESOLVED.of(cluster, name))
         .stations(keys)
         .map(listed -> listed.stream().map(NodeApi.StationInfo::variables).toList())
-        .compose(
-            stored ->
-                moved(context, query, name)
-                    .map(
-                        recorded -> {
-                          List<String> present =
-                              recorded.stream()
-                                  .filter(id -> stored.stream().anyMatch(ids -> ids.contains(id)))
-                                  .toList();
-                          Stream<String> hidden =
-                              stored.stream()
-                                  .filter(ids -> mayBeHeading(name) || !ids.contains(name))
-                                  .flatMap(ids -> meant.stream().filter(ids::contains));
-                          if (present.isEmpty()) {
-                            return Stream.concat(Stream.of(name), hidden).distinct().toList();
-                          }
-                          return VariableNames.common(name).isEmpty() ? present : meant;
-                        }));
+        .compose(stored ->
+            moved(context, query, name)
+                .map(recorded -> {
+                  List<String> present =
+                      recorded.stream()
+                          .filter(id -> stored.stream().anyMatch(ids -> ids.contains(id)))
+                          .toList();
+                  Stream<String> hidden =
+                      stored.stream()
+                          .filter(ids -> mayBeHeading(name) || !ids.contains(name))
+                          .flatMap(ids -> meant.stream().filter(ids::contains));
+                  if (present.isEmpty()) {
+                    return Stream.concat(Stream.of(name), hidden).distinct().toList();
+                  }
+                  return VariableNames.common(name).isEmpty() ? present : meant;
+                }));
   }
 
   /** The recorded variables of a heading whose own column has no values, as after a correction. */
@@ -295,17 +286,15 @@ public final class StoredNames {
                 .map(Objects::nonNull);
     return context
         .variablesOf(name, query.selection().namedNetworks())
-        .compose(
-            recorded ->
-                recorded.isEmpty()
-                    ? Future.succeededFuture(recorded)
-                    : inSequence(List.of("0", "1"), differs)
-                        .recover(
-                            e ->
-                                isInvalid(e)
-                                    ? Future.succeededFuture(List.of(true))
-                                    : Future.failedFuture(e))
-                        .map(found -> found.contains(true) ? List.of() : recorded));
+        .compose(recorded ->
+            recorded.isEmpty()
+                ? Future.succeededFuture(recorded)
+                : inSequence(List.of("0", "1"), differs)
+                    .recover(e ->
+                        isInvalid(e)
+                            ? Future.succeededFuture(List.of(true))
+                            : Future.failedFuture(e))
+                    .map(found -> found.contains(true) ? List.of() : recorded));
   }
 
   private static List<String> unambiguous(String name, List<String> ids) {
@@ -334,42 +323,40 @@ public final class StoredNames {
   private static Future<Condition> ofHeading(ReadContext context, Query query, Condition asked) {
     String name = asked.variable();
     return variables(context, query, name)
-        .compose(
-            ids -> {
-              boolean isOwn =
-                  ids.equals(meant(name))
-                      || ids.equals(List.of(name))
-                      || (ids.contains(name) && LoggedStatistic.extremeNamed(name).isPresent());
-              if (isOwn) {
-                return own(context, query, asked);
-              }
-              String id = unambiguous(name, ids).get(0);
-              return columns(context, query.toBuilder().units("source").build(), List.of(id))
-                  .compose(
-                      stored -> {
-                        List<Column> sensors =
-                            stored.stream()
-                                .filter(one -> one.variable().equals(id))
-                                .map(one -> one.withInterval(0))
-                                .distinct()
-                                .toList();
-                        if (sensors.isEmpty()) {
-                          return own(context, query, asked);
-                        }
-                        if (sensors.size() > 1) {
-                          throw ApiException.invalid(
-                              "condition on %s: its variable has several sensors or units; write %s, or the name of one of its columns"
-                                  .formatted(name, id));
-                        }
-                        Column column = sensors.get(0);
-                        return Future.succeededFuture(
-                            new Condition(
-                                VariableNames.of(column),
-                                asked.op(),
-                                asked.values(),
-                                asked.unit().isEmpty() ? column.unit() : asked.unit()));
-                      });
-            });
+        .compose(ids -> {
+          boolean isOwn =
+              ids.equals(meant(name))
+                  || ids.equals(List.of(name))
+                  || (ids.contains(name) && LoggedStatistic.extremeNamed(name).isPresent());
+          if (isOwn) {
+            return own(context, query, asked);
+          }
+          String id = unambiguous(name, ids).get(0);
+          return columns(context, query.toBuilder().units("source").build(), List.of(id))
+              .compose(stored -> {
+                List<Column> sensors =
+                    stored.stream()
+                        .filter(one -> one.variable().equals(id))
+                        .map(one -> one.withInterval(0))
+                        .distinct()
+                        .toList();
+                if (sensors.isEmpty()) {
+                  return own(context, query, asked);
+                }
+                if (sensors.size() > 1) {
+                  throw ApiException.invalid(
+                      "condition on %s: its variable has several sensors or units; write %s, or the name of one of its columns"
+                          .formatted(name, id));
+                }
+                Column column = sensors.get(0);
+                return Future.succeededFuture(
+                    new Condition(
+                        VariableNames.of(column),
+                        asked.op(),
+                        asked.values(),
+                        asked.unit().isEmpty() ? column.unit() : asked.unit()));
+              });
+        });
   }
 
   /** A condition on a column outside the dictionary, by its name or its heading. */
@@ -378,11 +365,10 @@ public final class StoredNames {
     var heading = new Condition(CustomNames.of(name), asked.op(), asked.values(), asked.unit());
     return columns(context, query, List.of(name))
         .map(asked)
-        .recover(
-            e ->
-                isInvalid(e) && !heading.equals(asked) && Conditions.isOwn(heading)
-                    ? columns(context, query, List.of(heading.variable())).map(heading)
-                    : Future.failedFuture(e))
+        .recover(e ->
+            isInvalid(e) && !heading.equals(asked) && Conditions.isOwn(heading)
+                ? columns(context, query, List.of(heading.variable())).map(heading)
+                : Future.failedFuture(e))
         .recover(e -> isInvalid(e) ? unknown(context, query, name, e) : Future.failedFuture(e));
   }
 
@@ -400,18 +386,17 @@ public final class StoredNames {
   private static <T> Future<T> unknown(
       ReadContext context, Query query, String name, Throwable cause) {
     return columns(context, query, List.of())
-        .transform(
-            listed ->
-                Future.failedFuture(
-                    listed.failed()
-                        ? cause
-                        : ApiException.invalid(
-                            Derived.named(name).isPresent()
-                                ? Notice.plain(
-                                    Severity.ERROR,
-                                    "condition on %s: it is not stored; add the option derive"
-                                        .formatted(name))
-                                : Suggestions.unknownVariable(name, listed.result()))));
+        .transform(listed ->
+            Future.failedFuture(
+                listed.failed()
+                    ? cause
+                    : ApiException.invalid(
+                        Derived.named(name).isPresent()
+                            ? Notice.plain(
+                                Severity.ERROR,
+                                "condition on %s: it is not stored; add the option derive"
+                                    .formatted(name))
+                            : Suggestions.unknownVariable(name, listed.result()))));
   }
 
   /** Fails as INVALID for a variable that no cluster has stored. */

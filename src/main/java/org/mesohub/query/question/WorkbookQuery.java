@@ -84,11 +84,10 @@ public final class WorkbookQuery {
     Future<List<StatisticsRow>> first = input.next(rows -> rows);
     return first
         .compose(aggregated -> reads.describe(listed, new StationResults()))
-        .map(
-            described -> {
-              context.notices().addAll(described.notices);
-              return open(reads.book(described), input, first);
-            });
+        .map(described -> {
+          context.notices().addAll(described.notices);
+          return open(reads.book(described), input, first);
+        });
   }
 
   /** Refuses an unknown station or network. */
@@ -104,28 +103,25 @@ public final class WorkbookQuery {
   private static Set<String> unknown(Selection named, Stream<StationKey> listed) {
     var unknown = new TreeSet<>(named.networks());
     var stations = new ArrayList<>(named.stations());
-    listed.forEach(
-        key -> {
-          unknown.remove(key.network());
-          key.forms().forEach(form -> stations.removeIf(id -> id.matches(form)));
-        });
+    listed.forEach(key -> {
+      unknown.remove(key.network());
+      key.forms().forEach(form -> stations.removeIf(id -> id.matches(form)));
+    });
     stations.forEach(id -> unknown.add(id.station()));
     return unknown;
   }
 
   private Future<StatisticsResult> statistics(long nowMicros) {
     return StatisticsQuery.of(context, new Question.Statistics(reads.daily(), nowMicros))
-        .compose(
-            query ->
-                query
-                    .prepare()
-                    .map(
-                        read -> {
-                          closed.thenRun(read::close);
-                          StatisticsResult input = query.open(vertx, read, spaces);
-                          closed.thenRun(input::close);
-                          return input;
-                        }));
+        .compose(query ->
+            query
+                .prepare()
+                .map(read -> {
+                  closed.thenRun(read::close);
+                  StatisticsResult input = query.open(vertx, read, spaces);
+                  closed.thenRun(input::close);
+                  return input;
+                }));
   }
 
   private Supplier<Future<byte[]>> open(

@@ -81,11 +81,8 @@ final class WorkbookReads {
     String variant = "workbook " + context.view().key();
     return readSuspects(marked, into.suspects, done)
         .compose(read -> context.hasPeers())
-        .compose(
-            hasPeers ->
-                hasPeers
-                    ? check.get()
-                    : RecentFindings.of(context, marked.selection(), variant, check))
+        .compose(hasPeers ->
+            hasPeers ? check.get() : RecentFindings.of(context, marked.selection(), variant, check))
         .andThen(ended -> done.complete(null))
         .map(into.events::addAll)
         .otherwise(e -> into.notices.add(ReportFindings.unchecked(e)))

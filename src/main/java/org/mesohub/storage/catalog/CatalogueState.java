@@ -163,11 +163,8 @@ public record CatalogueState(
   /** The days that list each run. */
   public Map<RunRef, SortedSet<Day>> daysByRun() {
     Map<RunRef, SortedSet<Day>> listing = new HashMap<>();
-    days.forEach(
-        (day, entry) ->
-            entry
-                .runs()
-                .forEach(run -> listing.computeIfAbsent(run, k -> new TreeSet<>()).add(day)));
+    days.forEach((day, entry) ->
+        entry.runs().forEach(run -> listing.computeIfAbsent(run, k -> new TreeSet<>()).add(day)));
     return listing;
   }
 
@@ -182,11 +179,10 @@ public record CatalogueState(
     List<Tombstone> later = tombstones.stream().filter(t -> t.commit() > after).toList();
     boolean restored = RestoreOverlay.mayFollow(this, after);
     // Deletions up to the floor are forgotten once their rows are gone.
-    return days.anyMatch(
-        day ->
-            restored
-                || floor() > after
-                || later.stream().anyMatch(t -> !t.range().intersect(day.range()).isEmpty()));
+    return days.anyMatch(day ->
+        restored
+            || floor() > after
+            || later.stream().anyMatch(t -> !t.range().intersect(day.range()).isEmpty()));
   }
 
   /** Whether {@link #deletedUntil} knows of every deletion and restore after a commit. */
@@ -245,12 +241,11 @@ public record CatalogueState(
    * @param references the run references that were added and removed
    */
   CatalogueState withDays(TreePMap<Day, DayEntry> newDays, InlineChunks.Change references) {
-    return with(
-        next -> {
-          next.days = newDays;
-          next.inline = inline.with(references);
-          next.runsEpoch++;
-        });
+    return with(next -> {
+      next.days = newDays;
+      next.inline = inline.with(references);
+      next.runsEpoch++;
+    });
   }
 
   /**
@@ -259,13 +254,12 @@ public record CatalogueState(
    */
   public CatalogueState withRunsAfter(long after) {
     var changed = new TreeMap<Day, DayEntry>();
-    days.forEach(
-        (day, entry) -> {
-          if (entry.version() > after) {
-            List<RunRef> runs = entry.runs().stream().filter(run -> run.commit() > after).toList();
-            changed.put(day, entry.withRuns(TreePVector.from(runs), entry.superseded()));
-          }
-        });
+    days.forEach((day, entry) -> {
+      if (entry.version() > after) {
+        List<RunRef> runs = entry.runs().stream().filter(run -> run.commit() > after).toList();
+        changed.put(day, entry.withRuns(TreePVector.from(runs), entry.superseded()));
+      }
+    });
     return withDays(TreePMap.from(changed));
   }
 
@@ -287,11 +281,10 @@ public record CatalogueState(
   }
 
   CatalogueState withCondemned(MapPSet<ChunkId> newCondemned, long epoch) {
-    return with(
-        next -> {
-          next.condemned = newCondemned;
-          next.condemnEpoch = epoch;
-        });
+    return with(next -> {
+      next.condemned = newCondemned;
+      next.condemnEpoch = epoch;
+    });
   }
 
   /** This state with another journal, given as serialized records. */
@@ -310,11 +303,10 @@ public record CatalogueState(
   }
 
   CatalogueState withStationPages(List<ChunkId> newPages) {
-    return with(
-        next -> {
-          next.stationPages = List.copyOf(newPages);
-          next.runsEpoch++;
-        });
+    return with(next -> {
+      next.stationPages = List.copyOf(newPages);
+      next.runsEpoch++;
+    });
   }
 
   /** Applies a change of edits as the state's last commit. */
@@ -340,11 +332,10 @@ public record CatalogueState(
   }
 
   CatalogueState withEdits(Edits newEdits) {
-    return with(
-        next -> {
-          next.edits = newEdits;
-          next.runsEpoch++;
-        });
+    return with(next -> {
+      next.edits = newEdits;
+      next.runsEpoch++;
+    });
   }
 
   CatalogueState withRestore(RestoreParts parts) {
@@ -364,11 +355,10 @@ public record CatalogueState(
    * #runsEpoch}.
    */
   CatalogueState withObjects(StoredObjects newObjects) {
-    return with(
-        next -> {
-          next.objects = newObjects;
-          next.runsEpoch++;
-        });
+    return with(next -> {
+      next.objects = newObjects;
+      next.runsEpoch++;
+    });
   }
 
   /** Returns this state with the next commit number, stamped with the state's time. */
@@ -377,12 +367,11 @@ public record CatalogueState(
   }
 
   CatalogueState committedAs(long number) {
-    return with(
-        next -> {
-          next.commit = number;
-          next.retention = retention.committed(number, timeMicros);
-          next.restore = RestoreParts.NONE;
-        });
+    return with(next -> {
+      next.commit = number;
+      next.retention = retention.committed(number, timeMicros);
+      next.restore = RestoreParts.NONE;
+    });
   }
 
   CatalogueState at(long newTimeMicros) {
@@ -399,18 +388,17 @@ public record CatalogueState(
    * either state, so that all work prepared earlier conflicts.
    */
   CatalogueState replacedBy(CatalogueState other) {
-    return other.with(
-        next -> {
-          next.clusterId = clusterId;
-          next.timeMicros = Math.max(timeMicros, other.timeMicros);
-          next.tokens = other.tokens.expire(next.timeMicros);
-          next.condemned = condemned;
-          next.condemnEpoch = Math.max(condemnEpoch, other.condemnEpoch) + 1;
-          next.runsEpoch = Math.max(runsEpoch, other.runsEpoch) + 1;
-          next.restore = RestoreParts.NONE;
-          next.roster = roster;
-          next.registers = registers;
-        });
+    return other.with(next -> {
+      next.clusterId = clusterId;
+      next.timeMicros = Math.max(timeMicros, other.timeMicros);
+      next.tokens = other.tokens.expire(next.timeMicros);
+      next.condemned = condemned;
+      next.condemnEpoch = Math.max(condemnEpoch, other.condemnEpoch) + 1;
+      next.runsEpoch = Math.max(runsEpoch, other.runsEpoch) + 1;
+      next.restore = RestoreParts.NONE;
+      next.roster = roster;
+      next.registers = registers;
+    });
   }
 
   private CatalogueState with(Consumer<Next> change) {

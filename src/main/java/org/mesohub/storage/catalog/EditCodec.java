@@ -61,18 +61,24 @@ public final class EditCodec {
     if (change instanceof Change.Rule rule) {
       message.setDaysZone(rule.daysZone());
     }
-return switch (change) {
-case Change.Describe describe -> message.setDescribe(write(describe));
-case Change.Sensor sensor -> message.setSensor(write(sensor));
-case Change.Note note -> message.setNote(note.text());
-case Change.Rename(String id, Join join) -> (join == null ? message : message.setJoin(write(join))).setRename(id);
-case Change.Release release -> message.setReleaseFromUs(release.fromMicros());
-case Change.Flag flag -> message.setFlag(ValueFlag.newBuilder().setVariable(flag.variable()).setGrade(ValueFlag.Grade.valueOf(flag.grade().name())).setByValue(flag.isByValue()));
-case Change.Adjust adjust -> message.setAdjust(write(adjust));
-case Change.Withdraw withdraw -> message.setWithdraw(withdraw.target());
-case Change.Remove _ -> message.setRemove(true);
-};
-}
+    return switch (change) {
+      case Change.Describe describe -> message.setDescribe(write(describe));
+      case Change.Sensor sensor -> message.setSensor(write(sensor));
+      case Change.Note note -> message.setNote(note.text());
+      case Change.Rename(String id, Join join) ->
+          (join == null ? message : message.setJoin(write(join))).setRename(id);
+      case Change.Release release -> message.setReleaseFromUs(release.fromMicros());
+      case Change.Flag flag ->
+          message.setFlag(
+              ValueFlag.newBuilder()
+                  .setVariable(flag.variable())
+                  .setGrade(ValueFlag.Grade.valueOf(flag.grade().name()))
+                  .setByValue(flag.isByValue()));
+      case Change.Adjust adjust -> message.setAdjust(write(adjust));
+      case Change.Withdraw withdraw -> message.setWithdraw(withdraw.target());
+      case Change.Remove _ -> message.setRemove(true);
+    };
+  }
 
   public static Edit read(StationEdit message) {
     return read(message, message.hasStamp() ? read(message.getStamp()) : Stamp.NONE);

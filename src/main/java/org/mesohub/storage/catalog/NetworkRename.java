@@ -120,17 +120,16 @@ public record NetworkRename(String from, String to, boolean followsOwner) {
     }
     var references = new InlineChunks.Change();
     var days = new TreeMap<>(state.days());
-    days.replaceAll(
-        (day, old) -> {
-          old.runs().stream().filter(replaced::containsKey).forEach(run -> references.add(run, -1));
-          return new DayEntry(
-              old.networks().contains(from) ? state.commit() : old.version(),
-              map(old.runs(), run -> replaced.getOrDefault(run, run)),
-              old.rows(),
-              new TreeSet<>(names(old.networks())),
-              old.superseded(),
-              new TreeSet<>(names(old.emptied())));
-        });
+    days.replaceAll((day, old) -> {
+      old.runs().stream().filter(replaced::containsKey).forEach(run -> references.add(run, -1));
+      return new DayEntry(
+          old.networks().contains(from) ? state.commit() : old.version(),
+          map(old.runs(), run -> replaced.getOrDefault(run, run)),
+          old.rows(),
+          new TreeSet<>(names(old.networks())),
+          old.superseded(),
+          new TreeSet<>(names(old.emptied())));
+    });
     return state.withDays(TreePMap.from(days), references);
   }
 

@@ -132,17 +132,16 @@ public final class ObjectIndex {
   public @Nullable ChunkId with(
       @Nullable ChunkId root, Map<String, Change> changes, Consumer<byte[]> write) {
     var keys = new TreeMap<String, @Nullable StoredObject>();
-    changes.forEach(
-        (id, change) -> {
-          StoredObject old = find(root, id);
-          if (old != null) {
-            keys.put(dayKey(old.day(), id), null);
-          }
-          keys.put(idKey(id), change.object());
-          if (change.object() != null) {
-            keys.put(dayKey(change.object().day(), id), change.object());
-          }
-        });
+    changes.forEach((id, change) -> {
+      StoredObject old = find(root, id);
+      if (old != null) {
+        keys.put(dayKey(old.day(), id), null);
+      }
+      keys.put(idKey(id), change.object());
+      if (change.object() != null) {
+        keys.put(dayKey(change.object().day(), id), change.object());
+      }
+    });
     List<Below> top =
         root == null ? objects(new TreeMap<>(), keys, write) : merged(root, keys, write);
     while (top.size() > 1) {
@@ -181,14 +180,13 @@ public final class ObjectIndex {
       Map<String, StoredObject> objects,
       SortedMap<String, @Nullable StoredObject> changes,
       Consumer<byte[]> write) {
-    changes.forEach(
-        (key, object) -> {
-          if (object == null) {
-            objects.remove(key);
-          } else {
-            objects.put(key, object);
-          }
-        });
+    changes.forEach((key, object) -> {
+      if (object == null) {
+        objects.remove(key);
+      } else {
+        objects.put(key, object);
+      }
+    });
     return cut(
         List.copyOf(objects.entrySet()),
         Map.Entry::getKey,

@@ -113,13 +113,12 @@ public record Registers(long epoch, TreePMap<String, Value> byName) {
 
   List<Register> toProto() {
     return byName.entrySet().stream()
-        .map(
-            register ->
-                Register.newBuilder()
-                    .setName(register.getKey())
-                    .setVersion(register.getValue().version)
-                    .setValue(register.getValue().bytes)
-                    .build())
+        .map(register ->
+            Register.newBuilder()
+                .setName(register.getKey())
+                .setVersion(register.getValue().version)
+                .setValue(register.getValue().bytes)
+                .build())
         .toList();
   }
 

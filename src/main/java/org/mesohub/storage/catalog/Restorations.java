@@ -32,10 +32,9 @@ public record Restorations(List<Restoration> list) {
     return list.stream()
         .filter(one -> one.getBackupCommit() < commit && commit < one.getCommit())
         .findFirst()
-        .map(
-            one ->
-                "it was lost when the cluster was restored from a backup of commit %d; the next commit is %d"
-                    .formatted(one.getBackupCommit(), one.getCommit()));
+        .map(one ->
+            "it was lost when the cluster was restored from a backup of commit %d; the next commit is %d"
+                .formatted(one.getBackupCommit(), one.getCommit()));
   }
 
   /** Whether a time lies between a backup and its restore, so that its changes were lost. */

@@ -93,11 +93,10 @@ public record Reversals(PVector<Reversal> list) {
    */
   public static boolean isInEffect(List<Reversal> active, Repeats put) {
     return active.stream()
-        .noneMatch(
-            revert ->
-                put.getChanged()
-                    ? undoes(revert, put.getCommit(), put.getSource(), put.getPutId())
-                    : put.getCommit() <= revert.getTarget().getSourceUpTo()
-                        && put.getSource().equals(revert.getTarget().getSource()));
+        .noneMatch(revert ->
+            put.getChanged()
+                ? undoes(revert, put.getCommit(), put.getSource(), put.getPutId())
+                : put.getCommit() <= revert.getTarget().getSourceUpTo()
+                    && put.getSource().equals(revert.getTarget().getSource()));
   }
 }

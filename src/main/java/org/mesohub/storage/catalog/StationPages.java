@@ -113,19 +113,18 @@ public final class StationPages {
 
   private static StationDescription description(StationEntry entry) {
     Description description =
-        Description.from(
-            field ->
-                switch (field) {
-                  case LATITUDE -> entry.getLatitude();
-                  case LONGITUDE -> entry.getLongitude();
-                  case ELEVATION -> entry.getElevation();
-                  case NAME -> entry.getName();
-                  case STATE -> entry.getState();
-                  case COUNTRY -> entry.getCountry();
-                  case NETWORK_NAME -> entry.getNetworkName();
-                  case STATUS -> entry.getStatus();
-                  case TIME_ZONE -> entry.getTimeZone();
-                });
+        Description.from(field ->
+            switch (field) {
+              case LATITUDE -> entry.getLatitude();
+              case LONGITUDE -> entry.getLongitude();
+              case ELEVATION -> entry.getElevation();
+              case NAME -> entry.getName();
+              case STATE -> entry.getState();
+              case COUNTRY -> entry.getCountry();
+              case NETWORK_NAME -> entry.getNetworkName();
+              case STATUS -> entry.getStatus();
+              case TIME_ZONE -> entry.getTimeZone();
+            });
     var key = new StationKey(entry.getNetwork(), entry.getStation());
     return new StationDescription(key, description, entry.getSource());
   }

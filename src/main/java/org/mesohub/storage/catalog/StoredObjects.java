@@ -108,24 +108,21 @@ public record StoredObjects(
 
   ObjectsSnapshot toProto() {
     var proto = ObjectsSnapshot.newBuilder().setIndex(name(index)).setCount(count).setBytes(bytes);
-    days.forEach(
-        (day, objects) ->
-            proto.addDays(ObjectDay.newBuilder().setEpochDay(day.epochDay()).setObjects(objects)));
-    changes.forEach(
-        (id, change) -> {
-          var entry = ObjectChange.newBuilder().setId(id).setCommit(change.commit);
-          if (change.object != null) {
-            entry.setObject(change.object.toProto());
-          }
-          proto.addChanges(entry);
-        });
-    uploads.forEach(
-        (name, upload) ->
-            proto.addUploads(
-                UploadEntry.newBuilder()
-                    .setName(name(name))
-                    .setRenewedUs(upload.renewedMicros)
-                    .setContent(StoredObject.toProto(upload.content))));
+    days.forEach((day, objects) ->
+        proto.addDays(ObjectDay.newBuilder().setEpochDay(day.epochDay()).setObjects(objects)));
+    changes.forEach((id, change) -> {
+      var entry = ObjectChange.newBuilder().setId(id).setCommit(change.commit);
+      if (change.object != null) {
+        entry.setObject(change.object.toProto());
+      }
+      proto.addChanges(entry);
+    });
+    uploads.forEach((name, upload) ->
+        proto.addUploads(
+            UploadEntry.newBuilder()
+                .setName(name(name))
+                .setRenewedUs(upload.renewedMicros)
+                .setContent(StoredObject.toProto(upload.content))));
     return proto.build();
   }
 

@@ -208,9 +208,8 @@ public final class AnswerSources {
       networks.computeIfAbsent(share.terms(), terms -> new TreeSet<>()).add(share.network());
     }
     return networks.entrySet().stream()
-        .map(
-            e ->
-                new Licensed(e.getKey().cluster(), e.getKey().licence(), List.copyOf(e.getValue())))
+        .map(e ->
+            new Licensed(e.getKey().cluster(), e.getKey().licence(), List.copyOf(e.getValue())))
         .toList();
   }
 

@@ -351,8 +351,7 @@ public final class Channels {
   private static @Nullable BigDecimal shortest(float value) {
     BigDecimal exact = new BigDecimal(Float.toString(value)).stripTrailingZeros();
     BigDecimal plain =
-        exact.setScale(
-            Math.clamp(exact.scale(), 0, BINARY_SCALE_MAX), RoundingMode.HALF_EVEN);
+        exact.setScale(Math.clamp(exact.scale(), 0, BINARY_SCALE_MAX), RoundingMode.HALF_EVEN);
     return plain.precision() > CellState.SCALE_MAX ? null : plain;
   }
 }

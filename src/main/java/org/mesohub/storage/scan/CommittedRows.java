@@ -124,10 +124,8 @@ public final class CommittedRows implements AutoCloseable {
     VersionBatch disclosed = disclose.apply(batch);
     List<Origin> named =
         disclosed.origins().stream()
-            .map(
-                one ->
-                    one.stamped(
-                        Origin.OWN, cluster(one), one.originCommit(), one.originTimeMicros()))
+            .map(one ->
+                one.stamped(Origin.OWN, cluster(one), one.originCommit(), one.originTimeMicros()))
             .toList();
     // A chunk also names the stations and columns of networks that the receiver must not see.
     var all = new AnswerBatch(disclosed.rows(), null, named, batch.origin());

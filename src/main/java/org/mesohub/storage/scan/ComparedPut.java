@@ -52,10 +52,8 @@ public final class ComparedPut {
     ObservationBatch all = put.rows();
     int[] picks =
         IntStream.range(0, all.rows())
-            .filter(
-                row ->
-                    touched.contains(
-                        KeyFingerprints.hash(all.stationAt(row), all.timeMicros()[row])))
+            .filter(row ->
+                touched.contains(KeyFingerprints.hash(all.stationAt(row), all.timeMicros()[row])))
             .toArray();
     VersionBatch some = Batches.gather(put, picks, picks.length);
     PutChanges before =

@@ -115,11 +115,10 @@ public final class Conditions {
    */
   public static boolean isPortable(Condition condition) {
     return ConditionNames.resolve(condition.variable())
-        .filter(
-            named ->
-                named.variable().id().equals(condition.variable())
-                    || named.column().intervalSeconds() != 0
-                    || isCode(condition.variable(), named))
+        .filter(named ->
+            named.variable().id().equals(condition.variable())
+                || named.column().intervalSeconds() != 0
+                || isCode(condition.variable(), named))
         .isPresent();
   }
 

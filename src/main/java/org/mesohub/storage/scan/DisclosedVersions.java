@@ -53,11 +53,10 @@ public record DisclosedVersions(Disclosures disclosures, Consumer<Move> onMove) 
 
     int[] key = keys(rows);
     var sensitive = new BitSet();
-    withheld.forEach(
-        cells ->
-            cells.stream()
-                .filter(row -> row > 0 && key[row - 1] == key[row])
-                .forEach(row -> sensitive.set(key[row])));
+    withheld.forEach(cells ->
+        cells.stream()
+            .filter(row -> row > 0 && key[row - 1] == key[row])
+            .forEach(row -> sensitive.set(key[row])));
     var shown = new ShownCells(versions, rank);
     var absent = new HashMap<Column, IntPredicate>();
     for (int i = 0; i < withheld.size(); i++) {
@@ -145,19 +144,17 @@ public record DisclosedVersions(Disclosures disclosures, Consumer<Move> onMove) 
       int version = row;
       if (corrections.get(versions.origin()[row])
           && IntStream.range(0, columns.size())
-              .anyMatch(
-                  i ->
-                      columns.get(i).states()[version] != CellState.ABSENT
-                          && !withheld.get(i).get(version))) {
+              .anyMatch(i ->
+                  columns.get(i).states()[version] != CellState.ABSENT
+                      && !withheld.get(i).get(version))) {
         IntStream.range(0, columns.size())
             .filter(i -> withheld.get(i).get(version) && columns.get(i).isPresent(version))
-            .forEach(
-                i ->
-                    onMove.accept(
-                        new Move(
-                            rows.stationAt(version).network(),
-                            columns.get(i).column().variable(),
-                            versions.originAt(version).commit())));
+            .forEach(i ->
+                onMove.accept(
+                    new Move(
+                        rows.stationAt(version).network(),
+                        columns.get(i).column().variable(),
+                        versions.originAt(version).commit())));
       }
     }
   }

@@ -73,10 +73,9 @@ public record InsideStations(Set<StationKey> always, Map<StationKey, List<TimeRa
     var stations = new HashSet<>(always);
     stations.addAll(other.always);
     var periods = new HashMap<>(moved);
-    other.moved.forEach(
-        (key, added) ->
-            periods.merge(
-                key, added, (a, b) -> Stream.concat(a.stream(), b.stream()).distinct().toList()));
+    other.moved.forEach((key, added) ->
+        periods.merge(
+            key, added, (a, b) -> Stream.concat(a.stream(), b.stream()).distinct().toList()));
     return new InsideStations(stations, periods);
   }
 

@@ -111,22 +111,21 @@ public final class KnownKeys {
   /** Notes the keys of a commit that was compared with {@code basis} and is part of a state. */
   public void committed(CatalogueState basis, CatalogueState after, long commit, PutKeys put) {
     put.byDay()
-        .forEach(
-            (epochDay, added) -> {
-              var day = new Day(epochDay);
-              OfDay known = days.get(epochDay);
-              if (known != null
-                  && known.version == basis.dayVersion(day)
-                  && after.dayVersion(day) == commit) {
-                int before = known.hashes.room();
-                for (int i = 0; i < added.count(); i++) {
-                  known.hashes.add(fold(added.hash(i)));
-                }
-                known.latestMicros = Math.max(known.latestMicros, added.latestMicros());
-                known.version = commit;
-                keys += known.hashes.room() - before;
-              }
-            });
+        .forEach((epochDay, added) -> {
+          var day = new Day(epochDay);
+          OfDay known = days.get(epochDay);
+          if (known != null
+              && known.version == basis.dayVersion(day)
+              && after.dayVersion(day) == commit) {
+            int before = known.hashes.room();
+            for (int i = 0; i < added.count(); i++) {
+              known.hashes.add(fold(added.hash(i)));
+            }
+            known.latestMicros = Math.max(known.latestMicros, added.latestMicros());
+            known.version = commit;
+            keys += known.hashes.room() - before;
+          }
+        });
     trim();
   }
 

@@ -52,26 +52,24 @@ public final class RemovedCells {
   /** Those of the rows at some positions, in the order given. */
   RemovedCells gather(int[] picks) {
     var picked = new RemovedCells();
-    rows.forEach(
-        (column, some) -> {
-          for (int at = 0; at < picks.length; at++) {
-            if (some.get(picks[at])) {
-              picked.add(column, at);
-            }
-          }
-        });
+    rows.forEach((column, some) -> {
+      for (int at = 0; at < picks.length; at++) {
+        if (some.get(picks[at])) {
+          picked.add(column, at);
+        }
+      }
+    });
     return picked;
   }
 
   /** The rows with such a cell in some columns. */
   BitSet rows(Predicate<Column> columns) {
     var all = new BitSet();
-    rows.forEach(
-        (column, some) -> {
-          if (columns.test(column)) {
-            all.or(some);
-          }
-        });
+    rows.forEach((column, some) -> {
+      if (columns.test(column)) {
+        all.or(some);
+      }
+    });
     return all;
   }
 

@@ -40,15 +40,11 @@ public record RowSources(List<List<Source>> sets, int @Nullable [] index) {
   public RowSources named(String sender) {
     return new RowSources(
         sets.stream()
-            .map(
-                set ->
-                    set.stream()
-                        .map(
-                            s ->
-                                s.cluster().isEmpty()
-                                    ? new Source(sender, s.source(), s.licence())
-                                    : s)
-                        .toList())
+            .map(set ->
+                set.stream()
+                    .map(s ->
+                        s.cluster().isEmpty() ? new Source(sender, s.source(), s.licence()) : s)
+                    .toList())
             .toList(),
         index);
   }

@@ -85,10 +85,8 @@ public record StationPositions(RecordHistory recorded, List<StationPlace> places
     Period first = recorded.periods().get(0);
     long firstMove = start(one -> isMove(first, one));
     long firstNewSite =
-        start(
-            one ->
-                !one.latitude().equals(first.latitude())
-                    || !one.longitude().equals(first.longitude()));
+        start(one ->
+            !one.latitude().equals(first.latitude()) || !one.longitude().equals(first.longitude()));
     Period opening =
         recorded.periods().stream().filter(Period::hasPosition).findFirst().orElse(first);
     Period before = first;

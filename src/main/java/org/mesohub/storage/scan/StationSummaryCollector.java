@@ -106,10 +106,9 @@ final class StationSummaryCollector {
     List<ColumnVector> elevations = elevations(rows.columns());
     return IntStream.range(0, rows.rows())
         .boxed()
-        .flatMap(
-            row ->
-                Stream.ofNullable(
-                    place(latitudes, longitudes, elevations, rows.timeMicros()[row], row)))
+        .flatMap(row ->
+            Stream.ofNullable(
+                place(latitudes, longitudes, elevations, rows.timeMicros()[row], row)))
         .toList();
   }
 
@@ -129,11 +128,10 @@ final class StationSummaryCollector {
 
   private static List<ColumnVector> elevations(List<ColumnVector> coordinates) {
     return coordinates.stream()
-        .filter(
-            cells ->
-                cells.column().variable().equals(POSITION.get(2))
-                    && cells.column().kind() != ValueKind.TEXT
-                    && Units.convertible(cells.column().unit(), "m"))
+        .filter(cells ->
+            cells.column().variable().equals(POSITION.get(2))
+                && cells.column().kind() != ValueKind.TEXT
+                && Units.convertible(cells.column().unit(), "m"))
         .toList();
   }
 
@@ -151,11 +149,10 @@ final class StationSummaryCollector {
   private static ColumnVector.Decimals[] inDegrees(
       List<ColumnVector> coordinates, String variable) {
     return coordinates.stream()
-        .filter(
-            cells ->
-                cells.column().variable().equals(variable)
-                    && cells.column().unit().equals("deg")
-                    && cells.column().kind() == ValueKind.DECIMAL)
+        .filter(cells ->
+            cells.column().variable().equals(variable)
+                && cells.column().unit().equals("deg")
+                && cells.column().kind() == ValueKind.DECIMAL)
         .map(ColumnVector.Decimals.class::cast)
         .toArray(ColumnVector.Decimals[]::new);
   }

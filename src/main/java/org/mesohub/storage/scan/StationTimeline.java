@@ -62,9 +62,7 @@ public record StationTimeline(
     long listedSince =
         recorded.hasMoved()
             ? TimeRange.TIME_END_MICROS
-            : places.size() > 1
-                ? places.getLast().sinceMicros()
-                : TimeRange.TIME_MIN_MICROS;
+            : places.size() > 1 ? places.getLast().sinceMicros() : TimeRange.TIME_MIN_MICROS;
     var periods = new ArrayList<Period>();
     var unplaced = new ArrayList<Period>();
     for (StationPositions.Stay stay : positions.stays()) {
@@ -177,11 +175,10 @@ public record StationTimeline(
     var sitings = new ArrayList<Period>();
     for (Period period : selected) {
       Description site =
-          Description.from(
-                  field ->
-                      field.isCoordinate() || field == Field.TIME_ZONE
-                          ? period.description().get(field)
-                          : "")
+          Description.from(field ->
+                  field.isCoordinate() || field == Field.TIME_ZONE
+                      ? period.description().get(field)
+                      : "")
               .with(period.description().implied());
       long from = period.range().fromMicros();
       int last = sitings.size() - 1;
@@ -226,12 +223,11 @@ public record StationTimeline(
   public String sensorHeight(String variable) {
     List<List<String>> heights =
         selected.stream()
-            .map(
-                period ->
-                    period.sensors().stream()
-                        .filter(sensor -> sensor.variable().equals(variable))
-                        .map(Change.Sensor::height)
-                        .toList())
+            .map(period ->
+                period.sensors().stream()
+                    .filter(sensor -> sensor.variable().equals(variable))
+                    .map(Change.Sensor::height)
+                    .toList())
             .distinct()
             .toList();
     return heights.size() == 1 && heights.get(0).size() == 1 ? heights.get(0).get(0) : "";

@@ -305,13 +305,12 @@ public final class StoredStations {
       StoredId stored, Consumer<Consumer<StationSummary>> summaries, List<StationSummary> out) {
     TimeRange period = stored.period();
     var found = new ArrayList<StationSummary>(1);
-    summaries.accept(
-        one -> {
-          if (one.key().equals(stored.id())
-              && period.overlapsClosed(one.firstMicros(), one.lastMicros())) {
-            found.add(one);
-          }
-        });
+    summaries.accept(one -> {
+      if (one.key().equals(stored.id())
+          && period.overlapsClosed(one.firstMicros(), one.lastMicros())) {
+        found.add(one);
+      }
+    });
     boolean whole =
         found.stream()
             .allMatch(
@@ -436,9 +435,8 @@ public final class StoredStations {
 
   private boolean mayMatch(CatalogueState state, Entry entry, KeyScope scope) {
     if (entry.days().toSet().stream()
-        .noneMatch(
-            day ->
-                scope.mayMatchNetworks(Objects.requireNonNull(state.days().get(day)).networks()))) {
+        .noneMatch(day ->
+            scope.mayMatchNetworks(Objects.requireNonNull(state.days().get(day)).networks()))) {
       return false;
     }
     return !(entry.run().body() instanceof RunRef.Body.Stored stored)

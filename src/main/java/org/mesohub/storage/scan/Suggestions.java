@@ -56,14 +56,13 @@ public final class Suggestions {
     var meant = new ArrayList<>(CommonNames.variables(text));
     VariableDictionary.named(text).ifPresent(named -> meant.add(named.variable().id()));
     return known.stream()
-        .map(
-            name ->
-                new Candidate(
-                    name,
-                    rank(name, meant),
-                    folded.length() >= 4 && fold(name).startsWith(folded),
-                    editDistance(folded, name.toLowerCase(Locale.ROOT)),
-                    hasSameLetters(folded, fold(name))))
+        .map(name ->
+            new Candidate(
+                name,
+                rank(name, meant),
+                folded.length() >= 4 && fold(name).startsWith(folded),
+                editDistance(folded, name.toLowerCase(Locale.ROOT)),
+                hasSameLetters(folded, fold(name))))
         .sorted(NEAREST_FIRST)
         .limit(SUGGESTIONS)
         .map(Candidate::name)

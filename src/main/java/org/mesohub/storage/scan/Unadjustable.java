@@ -99,17 +99,15 @@ public final class Unadjustable {
     var labels = new LinkedHashMap<StationKey, List<Argument>>();
     names.stream()
         .limit(NAMED_MAX)
-        .forEach(
-            value ->
-                labels
-                    .computeIfAbsent(value.station, absent -> new ArrayList<>())
-                    .add(new Argument.Variable(value.label)));
+        .forEach(value ->
+            labels
+                .computeIfAbsent(value.station, absent -> new ArrayList<>())
+                .add(new Argument.Variable(value.label)));
     var notices = new ArrayList<Notice>();
-    labels.forEach(
-        (station, named) -> {
-          boolean hasOthers = names.size() > NAMED_MAX && notices.size() == labels.size() - 1;
-          notices.add(ReadCode.UNADJUSTABLE.of(station, named, hasOthers ? " and others" : ""));
-        });
+    labels.forEach((station, named) -> {
+      boolean hasOthers = names.size() > NAMED_MAX && notices.size() == labels.size() - 1;
+      notices.add(ReadCode.UNADJUSTABLE.of(station, named, hasOthers ? " and others" : ""));
+    });
     return notices;
   }
 }

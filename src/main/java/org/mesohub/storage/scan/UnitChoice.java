@@ -85,11 +85,10 @@ public record UnitChoice(@Nullable UnitSystem system, Map<String, String> byVari
           default -> name;
         };
     Optional<UnitSystem> system = UnitSystem.parse(usual);
-    return system.orElseThrow(
-        () ->
-            new InvalidQueryException(
-                "unknown unit system '%s'; use source, dictionary, metric or english (imperial), or VARIABLE=UNIT"
-                    .formatted(name)));
+    return system.orElseThrow(() ->
+        new InvalidQueryException(
+            "unknown unit system '%s'; use source, dictionary, metric or english (imperial), or VARIABLE=UNIT"
+                .formatted(name)));
   }
 
   private static String unit(Variable variable, String name) {

@@ -303,12 +303,11 @@ public final class VersionMerge implements RowMerge {
     int[] picks =
         IntStream.range(0, rows.rows())
             .filter(row -> Long.valueOf(times[row]).equals(unresolved.get(current(rows, row))))
-            .filter(
-                row ->
-                    inputs
-                        .get(inputOfOrigin.get(all.origin()[row]))
-                        .counts
-                        .has(Day.epochDayOf(times[row]), rows.stationAt(row)))
+            .filter(row ->
+                inputs
+                    .get(inputOfOrigin.get(all.origin()[row]))
+                    .counts
+                    .has(Day.epochDayOf(times[row]), rows.stationAt(row)))
             .toArray();
     return sortedBy(all, Arrays.stream(picks), row -> rows.station()[row]);
   }

@@ -152,10 +152,9 @@ public record VersionRead(List<Days> unfiltered) {
 
   private boolean has(int day, String network) {
     return unfiltered.stream()
-        .anyMatch(
-            days ->
-                days.first <= day
-                    && day <= days.last
-                    && (days.networks.isEmpty() || days.networks.contains(network)));
+        .anyMatch(days ->
+            days.first <= day
+                && day <= days.last
+                && (days.networks.isEmpty() || days.networks.contains(network)));
   }
 }

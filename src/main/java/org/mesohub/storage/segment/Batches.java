@@ -140,10 +140,9 @@ public final class Batches {
     return a.rows() == b.rows()
         && a.columns().size() == b.columns().size()
         && IntStream.range(0, a.rows())
-            .allMatch(
-                row ->
-                    a.timeMicros()[row] == b.timeMicros()[row]
-                        && a.stationAt(row).equals(b.stationAt(row)))
+            .allMatch(row ->
+                a.timeMicros()[row] == b.timeMicros()[row]
+                    && a.stationAt(row).equals(b.stationAt(row)))
         && IntStream.range(0, a.columns().size())
             .allMatch(c -> haveSameCells(a.columns().get(c), b.columns().get(c)));
   }
@@ -151,10 +150,9 @@ public final class Batches {
   private static boolean haveSameCells(ColumnVector a, ColumnVector b) {
     return a.column().equals(b.column())
         && IntStream.range(0, a.size())
-            .allMatch(
-                row ->
-                    a.states()[row] == b.states()[row]
-                        && (!a.isPresent(row) || value(a, row).equals(value(b, row))));
+            .allMatch(row ->
+                a.states()[row] == b.states()[row]
+                    && (!a.isPresent(row) || value(a, row).equals(value(b, row))));
   }
 
   private static Object value(ColumnVector vector, int row) {

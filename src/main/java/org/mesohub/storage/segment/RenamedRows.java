@@ -62,9 +62,8 @@ public final class RenamedRows {
               .findFirst();
       boolean changes =
           reverted.isPresent() || (reranks && !wanted.equals(row.shown(views.physical)));
-      wanted.forEach(
-          (key, shown) ->
-              shares.put(key, new Share(changes, shown, reverted.equals(Optional.of(key)))));
+      wanted.forEach((key, shown) ->
+          shares.put(key, new Share(changes, shown, reverted.equals(Optional.of(key)))));
     }
   }
 

@@ -66,10 +66,9 @@ record RepeatRule(RowHistory history, UnaryOperator<String> names) {
         && history.outranks(shown, cell)
         && history.stored(cell.column()).stream()
             .filter(one -> history.outranks(one, cell))
-            .allMatch(
-                one ->
-                    !name(one).equals(name(cell))
-                        && history.outranks(since(cell, earlier(cell)), since(one, earlier(one))));
+            .allMatch(one ->
+                !name(one).equals(name(cell))
+                    && history.outranks(since(cell, earlier(cell)), since(one, earlier(one))));
   }
 
   private boolean wasCorrected(StatedCell cell, StatedCell shown) {

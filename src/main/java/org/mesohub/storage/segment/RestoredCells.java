@@ -80,15 +80,13 @@ final class RestoredCells {
       restored.put(last, new BitSet());
     }
     outranked.forEach((version, columns) -> write(version, columns, withOldRank(version)));
-    restored.forEach(
-        (version, columns) -> {
-          // Rows of other clusters keep their rank, unless a restored value would hide them.
-          Origin old = batch.originAt(version);
-          boolean local =
-              isLocal(version)
-                  || columns.stream().anyMatch(column -> isSuperseded(column, key, true));
-          write(version, columns, local ? old.rewritten(0) : old.recommitted());
-        });
+    restored.forEach((version, columns) -> {
+      // Rows of other clusters keep their rank, unless a restored value would hide them.
+      Origin old = batch.originAt(version);
+      boolean local =
+          isLocal(version) || columns.stream().anyMatch(column -> isSuperseded(column, key, true));
+      write(version, columns, local ? old.rewritten(0) : old.recommitted());
+    });
   }
 
   /**

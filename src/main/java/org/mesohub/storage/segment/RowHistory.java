@@ -77,12 +77,10 @@ public final class RowHistory {
    */
   public boolean isDisputed(String source) {
     return versions.stream()
-        .anyMatch(
-            one ->
-                one.isDeleted
-                    || one.origin.meanings().hasCurated()
-                    || (versions.size() + reverted.size() > 1
-                        && !one.origin.source().equals(source)));
+        .anyMatch(one ->
+            one.isDeleted
+                || one.origin.meanings().hasCurated()
+                || (versions.size() + reverted.size() > 1 && !one.origin.source().equals(source)));
   }
 
   /** Whether the row was stored, and all of it is deleted. */
@@ -137,18 +135,16 @@ public final class RowHistory {
             .filter(cell -> cell.origin().commit() <= put.origin.commit())
             .reduce((lower, higher) -> higher)
             // A file that is put twice does not confirm itself.
-            .filter(
-                shown ->
-                    put.hasCommit
-                        ? shown.origin().commit() < put.origin.commit()
-                        : !shown.origin().source().equals(put.origin.source()))
-            .map(
-                shown ->
-                    new StatedCell(
-                        put.origin.with(shown.origin().meanings()),
-                        shown.cells(),
-                        shown.row(),
-                        shown.isDeleted()))
+            .filter(shown ->
+                put.hasCommit
+                    ? shown.origin().commit() < put.origin.commit()
+                    : !shown.origin().source().equals(put.origin.source()))
+            .map(shown ->
+                new StatedCell(
+                    put.origin.with(shown.origin().meanings()),
+                    shown.cells(),
+                    shown.row(),
+                    shown.isDeleted()))
             .ifPresent(all::add);
       }
     }
@@ -159,10 +155,9 @@ public final class RowHistory {
   List<StatedCell> ofHeading(StatedCell cell) {
     List<StatedCell> found = new ArrayList<>();
     versions.forEach(one -> one.columns().forEach(cells -> one.addCell(cells, found)));
-    found.removeIf(
-        one ->
-            one.column().intervalSeconds() != cell.column().intervalSeconds()
-                || !one.hasHeadingOf(cell));
+    found.removeIf(one ->
+        one.column().intervalSeconds() != cell.column().intervalSeconds()
+            || !one.hasHeadingOf(cell));
     return ranked(found);
   }
 

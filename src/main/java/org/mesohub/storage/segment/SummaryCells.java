@@ -157,25 +157,24 @@ public final class SummaryCells {
     Map<Origin, Integer> origins = new LinkedHashMap<>();
     IntStream.Builder origin = IntStream.builder();
     var created = new boolean[rowOf.size()];
-    rowOf.forEach(
-        (key, row) -> {
-          List<ColumnVector> cells = unstated(key, stated);
-          boolean isChanged = row != ShownCells.NONE;
-          if (!isChanged && cells.isEmpty()) {
-            return;
-          }
-          created[rows.rows()] = isChanged ? diff.created()[row] : isNew.test(key);
-          rows.addRow(rows.station(key.station()), key.timeMicros());
-          Origin of;
-          if (changed != null && isChanged) {
-            changed.rows().columns().forEach(own -> rows.copy(own, row));
-            of = changed.originAt(row);
-          } else {
-            of = Objects.requireNonNull(corrections.get(key)).origin;
-          }
-          cells.forEach(cell -> rows.copy(cell, 0));
-          origin.add(origins.computeIfAbsent(of, added -> origins.size()));
-        });
+    rowOf.forEach((key, row) -> {
+      List<ColumnVector> cells = unstated(key, stated);
+      boolean isChanged = row != ShownCells.NONE;
+      if (!isChanged && cells.isEmpty()) {
+        return;
+      }
+      created[rows.rows()] = isChanged ? diff.created()[row] : isNew.test(key);
+      rows.addRow(rows.station(key.station()), key.timeMicros());
+      Origin of;
+      if (changed != null && isChanged) {
+        changed.rows().columns().forEach(own -> rows.copy(own, row));
+        of = changed.originAt(row);
+      } else {
+        of = Objects.requireNonNull(corrections.get(key)).origin;
+      }
+      cells.forEach(cell -> rows.copy(cell, 0));
+      origin.add(origins.computeIfAbsent(of, added -> origins.size()));
+    });
     due.clear();
     if (rows.rows() == 0) {
       return diff;

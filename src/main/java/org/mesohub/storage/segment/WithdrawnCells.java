@@ -66,11 +66,10 @@ public final class WithdrawnCells {
             versions.origin());
     int[] kept =
         IntStream.range(0, rest.rows().rows())
-            .filter(
-                row ->
-                    !touched.get(row)
-                        || rest.rows().columns().stream()
-                            .anyMatch(cells -> cells.states()[row] != CellState.ABSENT))
+            .filter(row ->
+                !touched.get(row)
+                    || rest.rows().columns().stream()
+                        .anyMatch(cells -> cells.states()[row] != CellState.ABSENT))
             .toArray();
     return Batches.gather(rest, kept, kept.length);
   }

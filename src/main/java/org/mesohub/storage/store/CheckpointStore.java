@@ -41,11 +41,10 @@ public final class CheckpointStore {
   public Future<byte @Nullable []> get(String name) {
     return database
         .find(COLLECTION, name)
-        .map(
-            document ->
-                document != null && document.getValue(BYTES) instanceof JsonObject binary
-                    ? binary.getBinary("$binary")
-                    : null);
+        .map(document ->
+            document != null && document.getValue(BYTES) instanceof JsonObject binary
+                ? binary.getBinary("$binary")
+                : null);
   }
 
   /** The names of all documents, ascending. */

@@ -198,11 +198,10 @@ public final class EmbeddedMongo implements AutoCloseable {
           .adoptFileStore(
               overlay ? file.openOverlay(folder.dataFile()) : file.open(folder.dataFile()))
           .autoCommitBufferSize(UNSAVED_KB)
-          .backgroundExceptionHandler(
-              (thread, failure) -> {
-                background.compareAndSet(null, failure);
-                LOG.error("store_background_failed", failure);
-              })
+          .backgroundExceptionHandler((thread, failure) -> {
+            background.compareAndSet(null, failure);
+            LOG.error("store_background_failed", failure);
+          })
           .open();
     } catch (RuntimeException e) { // damaged bytes cause failures of many kinds
       file.close();

@@ -200,18 +200,16 @@ public final class MongoVerticle extends VerticleBase {
     Future<List<Integer>> sizes = Future.succeededFuture(new ArrayList<>());
     for (ChunkId id : ids) {
       sizes =
-          sizes.compose(
-              before ->
-                  opened
-                      .run("a read of " + MongoChunkStore.COLLECTION, () -> near.get(id))
-                      .otherwise(new byte[0])
-                      .map(
-                          bytes -> {
-                            if (bytes != null) {
-                              before.add(bytes.length);
-                            }
-                            return before;
-                          }));
+          sizes.compose(before ->
+              opened
+                  .run("a read of " + MongoChunkStore.COLLECTION, () -> near.get(id))
+                  .otherwise(new byte[0])
+                  .map(bytes -> {
+                    if (bytes != null) {
+                      before.add(bytes.length);
+                    }
+                    return before;
+                  }));
     }
     return sizes;
   }
@@ -251,13 +249,12 @@ public final class MongoVerticle extends VerticleBase {
   private Future<Identity> claim(Identity wanted, int attempts) {
     return deployed(identity)
         .claim(wanted)
-        .recover(
-            failure ->
-                attempts > 1
-                        && failure instanceof StoreException store
-                        && store.reason() == StoreException.Reason.UNAVAILABLE
-                    ? claim(wanted, attempts - 1)
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            attempts > 1
+                    && failure instanceof StoreException store
+                    && store.reason() == StoreException.Reason.UNAVAILABLE
+                ? claim(wanted, attempts - 1)
+                : Future.failedFuture(failure));
   }
 
   private static <T> T deployed(@Nullable T part) {

@@ -102,11 +102,10 @@ public final class NameResolution {
         String host, Promise<T> result, Function<List<InetAddress>, T> choice) {
       var unused =
           lookUp(host)
-              .handle(
-                  (all, failure) ->
-                      failure == null
-                          ? result.trySuccess(choice.apply(all))
-                          : result.tryFailure(failure));
+              .handle((all, failure) ->
+                  failure == null
+                      ? result.trySuccess(choice.apply(all))
+                      : result.tryFailure(failure));
     }
   }
 }

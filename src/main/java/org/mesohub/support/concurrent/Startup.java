@@ -64,10 +64,9 @@ public final class Startup {
   public <T extends @Nullable Object> Future<T> retryTimeouts(
       Predicate<Throwable> isTimeout, Supplier<Future<T>> work) {
     return Futures.attempt(work)
-        .recover(
-            failure ->
-                inProgress && isTimeout.test(failure)
-                    ? vertx.timer(RETRY_PAUSE_MS).compose(due -> retryTimeouts(isTimeout, work))
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            inProgress && isTimeout.test(failure)
+                ? vertx.timer(RETRY_PAUSE_MS).compose(due -> retryTimeouts(isTimeout, work))
+                : Future.failedFuture(failure));
   }
 }

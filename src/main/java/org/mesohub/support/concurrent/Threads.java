@@ -24,12 +24,11 @@ public final class Threads {
 
   /** A scheduler with one thread of the lowest priority. */
   public static ScheduledExecutorService lowPriorityScheduler(String name) {
-    return Executors.newSingleThreadScheduledExecutor(
-        work -> {
-          Thread thread = daemon(name, work);
-          thread.setPriority(Thread.MIN_PRIORITY);
-          return thread;
-        });
+    return Executors.newSingleThreadScheduledExecutor(work -> {
+      Thread thread = daemon(name, work);
+      thread.setPriority(Thread.MIN_PRIORITY);
+      return thread;
+    });
   }
 
   /** A pool whose threads exit when idle. It rejects a task when the queue is full. */

@@ -44,11 +44,10 @@ public record Proxies(Map<String, String> environment) {
 
   private static WebAddress parse(String value) {
     return tryParse(value)
-        .orElseThrow(
-            () ->
-                FetchException.permanent(
-                    "the proxy in http_proxy, https_proxy or all_proxy is not supported; expected"
-                        + " http://host:port"));
+        .orElseThrow(() ->
+            FetchException.permanent(
+                "the proxy in http_proxy, https_proxy or all_proxy is not supported; expected"
+                    + " http://host:port"));
   }
 
   private boolean isExempt(WebAddress target) {

@@ -46,12 +46,11 @@ public final class WebAddress {
    */
   public static WebAddress parse(String text) {
     return tryParse(text)
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    (text.contains("@") ? "a URL with credentials" : masked(text))
-                        + " is not of the form http[s]://[user:password@]host[:port]/path;"
-                        + " percent-encode / ? and # in a password"));
+        .orElseThrow(() ->
+            new UsageException(
+                (text.contains("@") ? "a URL with credentials" : masked(text))
+                    + " is not of the form http[s]://[user:password@]host[:port]/path;"
+                    + " percent-encode / ? and # in a password"));
   }
 
   public static Optional<WebAddress> tryParse(String text) {

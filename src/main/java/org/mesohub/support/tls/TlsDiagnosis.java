@@ -97,12 +97,10 @@ public enum TlsDiagnosis {
                   + identityAdvice));
     }
     return speaksTls(vertx, server)
-        .map(
-            tls ->
-                tls
-                    ? Optional.of(
-                        "it expects TLS, but the connection was plaintext; " + enableAdvice)
-                    : Optional.empty());
+        .map(tls ->
+            tls
+                ? Optional.of("it expects TLS, but the connection was plaintext; " + enableAdvice)
+                : Optional.empty());
   }
 
   /** Explains an exception by its chain of causes; empty if TLS is not the cause. */
@@ -166,11 +164,10 @@ public enum TlsDiagnosis {
             .setSslHandshakeTimeout(PROBE_MS)
             .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
     return Future.succeededFuture()
-        .compose(
-            start -> {
-              NetClient client = vertx.createNetClient(options);
-              return client.connect(server).andThen(done -> client.close());
-            })
+        .compose(start -> {
+          NetClient client = vertx.createNetClient(options);
+          return client.connect(server).andThen(done -> client.close());
+        })
         .map(true)
         .otherwise(e -> has(e, GeneralSecurityException.class)); // it presented a certificate
   }

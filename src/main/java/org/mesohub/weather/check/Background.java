@@ -145,26 +145,23 @@ final class Background {
         levels.put(series, series.isStandard() ? LevelSearch.find(differences, level) : List.of());
       }
       var changed = new HashSet<CheckedSeries>();
-      offsets.forEach(
-          (series, shifts) -> {
-            for (Shift shift : shifts) {
-              if (series.neighbours.stream()
-                  .flatMap(other -> offsets.getOrDefault(other, List.of()).stream())
-                  .noneMatch(
-                      other ->
-                          shift.isWithin(0, other)
-                              && Math.abs(other.amount()) > Math.abs(shift.amount()))) {
-                series.reject(shift.toFault(series));
-                changed.add(series);
-              }
-            }
-          });
+      offsets.forEach((series, shifts) -> {
+        for (Shift shift : shifts) {
+          if (series.neighbours.stream()
+              .flatMap(other -> offsets.getOrDefault(other, List.of()).stream())
+              .noneMatch(other ->
+                  shift.isWithin(0, other)
+                      && Math.abs(other.amount()) > Math.abs(shift.amount()))) {
+            series.reject(shift.toFault(series));
+            changed.add(series);
+          }
+        }
+      });
       pending =
           linked.stream()
-              .filter(
-                  series ->
-                      !offsets.getOrDefault(series, List.of()).isEmpty()
-                          || series.neighbours.stream().anyMatch(changed::contains))
+              .filter(series ->
+                  !offsets.getOrDefault(series, List.of()).isEmpty()
+                      || series.neighbours.stream().anyMatch(changed::contains))
               .toList();
     }
     levels.forEach(

@@ -67,19 +67,16 @@ final class EquipmentChecks {
       long end = range.toMicros() - early / END_STEP_MICROS * END_STEP_MICROS;
       byEnd.computeIfAbsent(end, absent -> new HashSet<>()).add(site.station());
     }
-    byEnd.forEach(
-        (end, stations) -> {
-          var history = new TimeRange(end - HISTORY_MICROS, end).intersect(plan.context());
-          FailedRead.<ObservationBatch>guard(
-              stations, checks::add, (some, to) -> observations.read(some, Set.of(), history, to));
-        });
+    byEnd.forEach((end, stations) -> {
+      var history = new TimeRange(end - HISTORY_MICROS, end).intersect(plan.context());
+      FailedRead.<ObservationBatch>guard(
+          stations, checks::add, (some, to) -> observations.read(some, Set.of(), history, to));
+    });
     boolean all = variables.containsAll(CheckSuite.variables());
     sites.values().stream()
         .flatMap(checks::findings)
-        .filter(
-            one ->
-                range.contains(one.toMicros())
-                    && (all || variables.contains(one.column().variable())))
+        .filter(one ->
+            range.contains(one.toMicros()) && (all || variables.contains(one.column().variable())))
         .forEach(outcomes::found);
   }
 

@@ -135,9 +135,8 @@ record EventText(FindingGroup group, Event.Context station) {
   private Notice phrase(String fault, @Nullable Notice evidence) {
     long times =
         group.findings.stream()
-            .filter(
-                one ->
-                    one.check() == group.cause.check() && one.column().equals(group.cause.column()))
+            .filter(one ->
+                one.check() == group.cause.check() && one.column().equals(group.cause.column()))
             .count();
     boolean recurs = group.first < group.from;
     String since =

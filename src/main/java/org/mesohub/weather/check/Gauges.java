@@ -420,12 +420,11 @@ final class Gauges {
       double[] amounts = at(day).amounts;
       return amounts[amounts.length > Background.NEIGHBOURS_MIN ? 1 : 0] >= WET
           && IntStream.of(day - 1, day + 1)
-              .noneMatch(
-                  adjacent -> {
-                    Around then = adjacent >= 0 && adjacent < days ? around[adjacent] : null;
-                    double surplus = total(site, adjacent) - (then == null ? 0 : then.median());
-                    return surplus > at(day).median() / 2;
-                  });
+              .noneMatch(adjacent -> {
+                Around then = adjacent >= 0 && adjacent < days ? around[adjacent] : null;
+                double surplus = total(site, adjacent) - (then == null ? 0 : then.median());
+                return surplus > at(day).median() / 2;
+              });
     }
 
     private void checkWet(List<Integer> spell) {

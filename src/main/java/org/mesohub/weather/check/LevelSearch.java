@@ -65,18 +65,17 @@ final class LevelSearch {
       }
     }
     var witnesses = new ArrayList<CheckedSeries>();
-    departures.forEach(
-        (i, departure) -> {
-          CheckedSeries other = series.neighbours.get(i);
-          double height = Math.abs(series.site.elevation() - other.site.elevation()) / 1_000;
-          double allowance =
-              limits.level() / 2
-                  + (Double.isNaN(height) ? 0 : height * limits.allowancePerKm())
-                  + series.site.kilometresTo(other.site) * ALLOWANCE_PER_KM * limits.scale();
-          if (Math.signum(amount) * departure.mean() > allowance) {
-            witnesses.add(other);
-          }
-        });
+    departures.forEach((i, departure) -> {
+      CheckedSeries other = series.neighbours.get(i);
+      double height = Math.abs(series.site.elevation() - other.site.elevation()) / 1_000;
+      double allowance =
+          limits.level() / 2
+              + (Double.isNaN(height) ? 0 : height * limits.allowancePerKm())
+              + series.site.kilometresTo(other.site) * ALLOWANCE_PER_KM * limits.scale();
+      if (Math.signum(amount) * departure.mean() > allowance) {
+        witnesses.add(other);
+      }
+    });
     if (witnesses.size() >= 0.7 * departures.size()) {
       found.add(
           new Shift(

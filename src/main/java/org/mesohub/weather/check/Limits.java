@@ -130,10 +130,9 @@ record Limits(Step step, Persistence persistence, double climateMargin, @Nullabl
       VariableDictionary.variables().stream()
           .map(variable -> Column.decimal(variable.id(), 3_600, variable.unit()))
           .filter(new Target(Target.ALL, null, Target.ANY, Target.ANY)::covers)
-          .filter(
-              column ->
-                  VariableDictionary.range(column).isPresent()
-                      || Gauges.VARIABLES.contains(column.variable()))
+          .filter(column ->
+              VariableDictionary.range(column).isPresent()
+                  || Gauges.VARIABLES.contains(column.variable()))
           .map(Column::variable)
           .collect(Collectors.toCollection(TreeSet::new));
 

@@ -104,12 +104,10 @@ final class RowChecks {
   /** The samples of which a column has the extremes; null if the site has none. */
   private @Nullable CheckedSeries samples(CheckedSite site, CheckedCells cells) {
     return background.series(site, cells).siblings.stream()
-        .filter(
-            other ->
-                Consistency.ALL.stream()
-                    .anyMatch(
-                        rule ->
-                            rule.isOfExtreme() && rule.isOfSensor(cells.quantity, other.quantity)))
+        .filter(other ->
+            Consistency.ALL.stream()
+                .anyMatch(
+                    rule -> rule.isOfExtreme() && rule.isOfSensor(cells.quantity, other.quantity)))
         .max(Comparator.comparingInt(other -> other.endHour() - other.firstHour()))
         .orElse(null);
   }
@@ -158,14 +156,13 @@ final class RowChecks {
   /** By site and sensor number, the period from the first to the last value of a gauge. */
   Map<CheckedSite, SortedMap<Integer, TimeRange>> gauges() {
     var gauges = new HashMap<CheckedSite, SortedMap<Integer, TimeRange>>();
-    reports.forEach(
-        (series, report) -> {
-          if (Gauges.VARIABLES.contains(series.quantity.variable())) {
-            gauges
-                .computeIfAbsent(series.site, absent -> new TreeMap<>())
-                .merge(series.quantity.sensor(), report.period(), TimeRange::span);
-          }
-        });
+    reports.forEach((series, report) -> {
+      if (Gauges.VARIABLES.contains(series.quantity.variable())) {
+        gauges
+            .computeIfAbsent(series.site, absent -> new TreeMap<>())
+            .merge(series.quantity.sensor(), report.period(), TimeRange::span);
+      }
+    });
     return gauges;
   }
 

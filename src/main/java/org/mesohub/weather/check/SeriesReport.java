@@ -263,10 +263,9 @@ final class SeriesReport {
   void finish() {
     span = close(span);
     isConsistent();
-    omissions.forEach(
-        (check, one) ->
-            outcomes.unchecked(
-                new Unchecked(
-                    series.site.station(), column, check, one.reason, one.from, one.to, one.rows)));
+    omissions.forEach((check, one) ->
+        outcomes.unchecked(
+            new Unchecked(
+                series.site.station(), column, check, one.reason, one.from, one.to, one.rows)));
   }
 }

@@ -165,11 +165,10 @@ final class TemporalChecks {
       }
       own.endRun();
       own.runs.stream()
-          .filter(
-              run ->
-                  own.isFrozen(run)
-                      && !own.limits.persistence().isNatural(run.value)
-                      && !isVane(series))
+          .filter(run ->
+              own.isFrozen(run)
+                  && !own.limits.persistence().isNatural(run.value)
+                  && !isVane(series))
           .forEach(frozen.computeIfAbsent(series.quantity.unit(), unit -> new ArrayList<>())::add);
       for (Spike spike : own.spikes) {
         if (spike.isSudden

@@ -92,11 +92,10 @@ final class Witnesses {
   private static double share(CheckedSeries witness, long time, double size, boolean lasts) {
     return CheckedSeries.hoursAround(time, time)
         .boxed()
-        .flatMapToDouble(
-            hour ->
-                DoubleStream.of(
-                    peak(witness::at, hour),
-                    lasts ? residual(witness, hour) : peak(at -> residual(witness, at), hour)))
+        .flatMapToDouble(hour ->
+            DoubleStream.of(
+                peak(witness::at, hour),
+                lasts ? residual(witness, hour) : peak(at -> residual(witness, at), hour)))
         .map(departure -> departure / witness.spatial().scale() / size)
         .filter(Double::isFinite)
         .max()

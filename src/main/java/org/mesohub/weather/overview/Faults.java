@@ -35,10 +35,9 @@ public final class Faults extends AbstractList<String> {
   /** Orders some sensors by cause, and gives those of a cause one phrase. */
   static List<OfSensor> phrased(List<OfSensor> sensors) {
     return sensors.stream()
-        .map(
-            one ->
-                new OfSensor(
-                    one.variable, one.sensor, one.cause, one.isFlagged, phrase(one.cause, sensors)))
+        .map(one ->
+            new OfSensor(
+                one.variable, one.sensor, one.cause, one.isFlagged, phrase(one.cause, sensors)))
         .distinct()
         .sorted(Comparator.comparing(OfSensor::cause))
         .toList();

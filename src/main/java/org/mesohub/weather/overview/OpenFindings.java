@@ -30,13 +30,12 @@ public final class OpenFindings extends AbstractList<String> {
     return new OpenFindings(
         faults,
         events.stream()
-            .map(
-                one ->
-                    new Event(
-                        one.findings(),
-                        one.ongoing(),
-                        one.notice().inUnits(units).text(),
-                        one.notice()))
+            .map(one ->
+                new Event(
+                    one.findings(),
+                    one.ongoing(),
+                    one.notice().inUnits(units).text(),
+                    one.notice()))
             .toList());
   }
 

@@ -76,12 +76,11 @@ public record OverviewRequest(
           Stream.of(State.values())
               .filter(state -> state.toString().equalsIgnoreCase(name.strip()))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      new InvalidQueryException(
-                          "state: '"
-                              + name
-                              + "' is not one of ok, late, silent, suspect, maintenance and unavailable")));
+              .orElseThrow(() ->
+                  new InvalidQueryException(
+                      "state: '"
+                          + name
+                          + "' is not one of ok, late, silent, suspect, maintenance and unavailable")));
     }
     return states;
   }

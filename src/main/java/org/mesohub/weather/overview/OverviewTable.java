@@ -293,11 +293,10 @@ public final class OverviewTable {
     selected.stream()
         .filter(row -> row.checked() != null && row.checked().hasFailed())
         .limit(FAILURES_MAX)
-        .forEach(
-            row ->
-                notices.add(
-                    FindingCode.CHECKS_FAILED.of(
-                        row.status().key(), Objects.requireNonNull(row.checked()).failure())));
+        .forEach(row ->
+            notices.add(
+                FindingCode.CHECKS_FAILED.of(
+                    row.status().key(), Objects.requireNonNull(row.checked()).failure())));
     long partial =
         selected.stream().filter(row -> row.checked() != null && row.checked().partial()).count();
     if (partial > 0) {

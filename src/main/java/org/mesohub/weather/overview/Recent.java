@@ -130,16 +130,14 @@ public final class Recent {
   /** The sensors that {@link #faults} names. */
   public List<Faults.OfSensor> sensorFaults() {
     var faults = new ArrayList<Faults.OfSensor>();
-    marked.forEach(
-        (column, last) -> {
-          String cause = last.timeMicros < currentFromMicros() ? "" : fault(column, last);
-          boolean isFlagged = cause.equals(FLAGGED_BAD) || cause.equals(FLAGGED_SUSPECT);
-          if (!cause.isEmpty()) {
-            faults.add(
-                new Faults.OfSensor(
-                    column.variable(), Wording.label(column), cause, isFlagged, ""));
-          }
-        });
+    marked.forEach((column, last) -> {
+      String cause = last.timeMicros < currentFromMicros() ? "" : fault(column, last);
+      boolean isFlagged = cause.equals(FLAGGED_BAD) || cause.equals(FLAGGED_SUSPECT);
+      if (!cause.isEmpty()) {
+        faults.add(
+            new Faults.OfSensor(column.variable(), Wording.label(column), cause, isFlagged, ""));
+      }
+    });
     return Faults.phrased(faults);
   }
 

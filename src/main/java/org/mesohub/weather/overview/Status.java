@@ -91,15 +91,14 @@ public record Status(
   /** A copy that gives the same row of an overview at an instant, without records and flags. */
   Status detached(long nowMicros) {
     Description present =
-        Description.from(
-                field ->
-                    switch (field) {
-                      case LATITUDE -> text(latitude());
-                      case LONGITUDE -> text(longitude());
-                      case ELEVATION -> text(elevation());
-                      case TIME_ZONE -> listing.recordedZoneAt(nowMicros);
-                      default -> listing.description().get(field);
-                    })
+        Description.from(field ->
+                switch (field) {
+                  case LATITUDE -> text(latitude());
+                  case LONGITUDE -> text(longitude());
+                  case ELEVATION -> text(elevation());
+                  case TIME_ZONE -> listing.recordedZoneAt(nowMicros);
+                  default -> listing.description().get(field);
+                })
             .with(listing.description().implied());
     boolean moves = new StationPositions(listing.history(), listing.places()).followsMoves();
     List<Value> values =

@@ -28,20 +28,17 @@ public record UsableRows(
     BitSet reports = Housekeeping.reports(marked);
     NavigableMap<Integer, Map<Column, ValueMark>> marks = marks(marked);
     var failed = new HashMap<Column, BitSet>();
-    marks.forEach(
-        (row, some) ->
-            some.forEach(
-                (column, mark) -> {
-                  failed.computeIfAbsent(column, absent -> new BitSet()).set(row, mark.isFailed());
-                  reports.set(row, reports.get(row) || Housekeeping.isMeasurement(column));
-                }));
+    marks.forEach((row, some) ->
+        some.forEach((column, mark) -> {
+          failed.computeIfAbsent(column, absent -> new BitSet()).set(row, mark.isFailed());
+          reports.set(row, reports.get(row) || Housekeeping.isMeasurement(column));
+        }));
     var columns = new ArrayList<>(marked.columns());
-    failed.forEach(
-        (column, rows) -> {
-          int at = marked.indexOf(column).orElseThrow();
-          columns.set(at, columns.get(at).copyNumbers(marked.rows()));
-          rows.stream().forEach(row -> columns.get(at).states()[row] = CellState.MISSING);
-        });
+    failed.forEach((column, rows) -> {
+      int at = marked.indexOf(column).orElseThrow();
+      columns.set(at, columns.get(at).copyNumbers(marked.rows()));
+      rows.stream().forEach(row -> columns.get(at).states()[row] = CellState.MISSING);
+    });
     return new UsableRows(marked.withColumns(columns), reports, marks);
   }
 

@@ -195,11 +195,10 @@ public final class DailyWorkbook {
   /** A frozen temperature may be a frozen logger, whose rain then reads as dry. */
   private static boolean isUnreviewed(List<Finding> own, StatisticsRow day, int figure) {
     return own.stream()
-        .filter(
-            one ->
-                one.column().variable().contains("precipitation")
-                    ? figure == RAIN
-                    : figure != RAIN || one.check() == Check.PERSISTENCE)
+        .filter(one ->
+            one.column().variable().contains("precipitation")
+                ? figure == RAIN
+                : figure != RAIN || one.check() == Check.PERSISTENCE)
         .anyMatch(one -> concerns(one, day.range()));
   }
 

@@ -344,9 +344,8 @@ final class ReportTables {
     double value = whole.value(figure);
     List<Period> years =
         ClimateFigures.known(climate.years.stream(), figure).stream()
-            .filter(
-                one ->
-                    one.label.equals(whole.label) || !one.mayBe(one.value(figure) < value, figure))
+            .filter(one ->
+                one.label.equals(whole.label) || !one.mayBe(one.value(figure) < value, figure))
             .toList();
     long above = years.stream().filter(one -> one.value(figure) > value).count();
     long below = years.stream().filter(one -> one.value(figure) < value).count();

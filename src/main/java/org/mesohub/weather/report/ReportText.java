@@ -131,11 +131,10 @@ final class ReportText {
             .map(siting -> siting.range().fromMicros())
             .filter(time -> time > provenance.site().rows().fromMicros())
             .filter(time -> StationPositions.isMove(timeline.at(time - 1), timeline.at(time)))
-            .map(
-                time ->
-                    time % Day.MICROS == 0
-                        ? LocalDate.ofEpochDay(time / Day.MICROS)
-                        : local(time).toLocalDate())
+            .map(time ->
+                time % Day.MICROS == 0
+                    ? LocalDate.ofEpochDay(time / Day.MICROS)
+                    : local(time).toLocalDate())
             .map(LocalDate::toString)
             .filter(date -> date.startsWith(whole.label))
             .distinct()
@@ -180,11 +179,10 @@ final class ReportText {
     boolean inInches = climate.unit(Figure.PRECIPITATION).equals("in");
     climate
         .leftOver()
-        .forEach(
-            (date, rain) ->
-                warnings.add(
-                    "Rain of %s fell during a gap up to %s, and is in no day's total."
-                        .formatted(rain.text(inInches), date)));
+        .forEach((date, rain) ->
+            warnings.add(
+                "Rain of %s fell during a gap up to %s, and is in no day's total."
+                    .formatted(rain.text(inInches), date)));
     if (!provenance.findings().isEmpty()) {
       warnings.add(
           "The figures may include faulty values that nobody has reviewed: see Unreviewed below.");
@@ -269,10 +267,9 @@ final class ReportText {
     }
     List<String> years =
         climate.years.stream()
-            .filter(
-                one ->
-                    !Double.isNaN(one.value(Figure.MEAN))
-                        || !Double.isNaN(one.value(Figure.PRECIPITATION)))
+            .filter(one ->
+                !Double.isNaN(one.value(Figure.MEAN))
+                    || !Double.isNaN(one.value(Figure.PRECIPITATION)))
             .map(Period::year)
             .toList();
     String own = years.size() < 2 ? "" : years.get(0) + "-" + years.getLast();
@@ -337,11 +334,10 @@ final class ReportText {
 
   private static Stream<Edit> relevant(List<Edit> rules) {
     return rules.stream()
-        .filter(
-            edit -> {
-              Target target = Target.parse(((Change.Rule) edit.change()).variable());
-              return INSTRUMENTS.stream().anyMatch(Objects.requireNonNull(target)::overlaps);
-            });
+        .filter(edit -> {
+          Target target = Target.parse(((Change.Rule) edit.change()).variable());
+          return INSTRUMENTS.stream().anyMatch(Objects.requireNonNull(target)::overlaps);
+        });
   }
 
   private boolean isInPeriod(Edit edit) {

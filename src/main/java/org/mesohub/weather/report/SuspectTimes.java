@@ -56,9 +56,8 @@ public final class SuspectTimes {
 
   public List<Span> spans() {
     var all = new ArrayList<Span>();
-    spans.forEach(
-        (sensor, own) ->
-            own.forEach((from, to) -> all.add(new Span(sensor.station, sensor.isRain, from, to))));
+    spans.forEach((sensor, own) ->
+        own.forEach((from, to) -> all.add(new Span(sensor.station, sensor.isRain, from, to))));
     return all;
   }
 

@@ -15,11 +15,9 @@ public final class HeldColumns {
 
   public static Map<StationKey, Set<Column>> among(Map<StationKey, Set<Column>> recorded) {
     var held = new HashMap<StationKey, Set<Column>>();
-    recorded.forEach(
-        (station, columns) ->
-            held.put(
-                station,
-                columns.stream().filter(HeldColumns::canHold).collect(Collectors.toSet())));
+    recorded.forEach((station, columns) ->
+        held.put(
+            station, columns.stream().filter(HeldColumns::canHold).collect(Collectors.toSet())));
     return held;
   }
 

@@ -184,11 +184,10 @@ public final class OverStations implements Stage {
   private Iterator<StatisticsRow> result() {
     return series.keySet().stream()
         .sorted(Comparator.comparing(Series::network))
-        .flatMap(
-            key ->
-                series.getOrDefault(key, Map.of()).values().stream()
-                    .sorted(order)
-                    .map(group -> group.row(key)))
+        .flatMap(key ->
+            series.getOrDefault(key, Map.of()).values().stream()
+                .sorted(order)
+                .map(group -> group.row(key)))
         .iterator();
   }
 

@@ -229,13 +229,12 @@ final class Partition {
             blocks);
     if (feed != null) {
       markedUntil.put(station, rows.toMicros());
-      skips.add(
-          () -> {
-            stateBytes -= bytesOf(all);
-            feed.run();
-            blocks.forEach(recipe -> AdjustedRows.replay(recipe, station, rows, periods, adjusted));
-            stateBytes += bytesOf(all);
-          });
+      skips.add(() -> {
+        stateBytes -= bytesOf(all);
+        feed.run();
+        blocks.forEach(recipe -> AdjustedRows.replay(recipe, station, rows, periods, adjusted));
+        stateBytes += bytesOf(all);
+      });
     }
     return feed != null;
   }

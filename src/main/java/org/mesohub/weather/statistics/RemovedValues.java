@@ -71,11 +71,8 @@ final class RemovedValues {
   /** Those of the requested values that a cell marks as removed. */
   List<String> labels(String cell) {
     return ValueMark.parse(cell).stream()
-        .filter(
-            mark ->
-                onlyBad
-                    ? mark.has(ValueMark.BAD) || mark.has(ValueMark.UNADJUSTABLE)
-                    : mark.isFailed())
+        .filter(mark ->
+            onlyBad ? mark.has(ValueMark.BAD) || mark.has(ValueMark.UNADJUSTABLE) : mark.isFailed())
         .map(ValueMark::label)
         .filter(labels::contains)
         .distinct()

@@ -49,9 +49,8 @@ public final class StationZones {
       StationTimeline read =
           timeline
               .during(rows.intersect(timing.widest()))
-              .where(
-                  period ->
-                      period.hasPosition() || (choice.listed() && !period.timeZone().isEmpty()));
+              .where(period ->
+                  period.hasPosition() || (choice.listed() && !period.timeZone().isEmpty()));
       if (!read.selected().isEmpty()) {
         Function<Period, ZoneId> zones = period -> of(choice, key, period);
         site = read.inMainZone(zones, zone -> timing.in(zone).range().intersect(rows));

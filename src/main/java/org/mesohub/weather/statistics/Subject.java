@@ -85,11 +85,10 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
   public static Optional<Subject> ofElement(String name) {
     Matcher parts = ELEMENT.matcher(name);
     return VariableDictionary.variable(parts.matches() ? parts.group(1) : "")
-        .filter(
-            one ->
-                one.kind() != ValueKind.TEXT
-                    && !isAmount(one.id())
-                    && kind(one, false) != Kind.DIRECTION)
+        .filter(one ->
+            one.kind() != ValueKind.TEXT
+                && !isAmount(one.id())
+                && kind(one, false) != Kind.DIRECTION)
         .map(one -> new Subject(name, Kind.DAILY_EXTREMES, one.id(), 0));
   }
 
@@ -232,9 +231,8 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
     if (kind == Kind.DAILY_EXTREMES) {
       Stream<String> reported =
           extremes(variable).stream()
-              .filter(
-                  one ->
-                      element().equals("midrange") || one.startsWith(variable + "_" + element()));
+              .filter(one ->
+                  element().equals("midrange") || one.startsWith(variable + "_" + element()));
       return Stream.concat(reported, Stream.of(variable)).toList();
     }
     return isAllPrecipitation() ? Reports.VARIABLES : List.of(variable);

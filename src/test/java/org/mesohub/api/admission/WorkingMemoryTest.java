@@ -57,14 +57,13 @@ class WorkingMemoryTest {
       var failure = new IllegalStateException("broken");
       Reservation all = reserve(8 * MIB);
       List<Future<Object>> tasks =
-          Stream.generate(
-                  () ->
-                      reserve(8 * MIB)
-                          .during(
-                              context,
-                              () -> {
-                                throw failure;
-                              }))
+          Stream.generate(() ->
+                  reserve(8 * MIB)
+                      .during(
+                          context,
+                          () -> {
+                            throw failure;
+                          }))
               .limit(5_000)
               .toList();
 

@@ -84,9 +84,8 @@ class AlertReaderTest {
           name: b, webhook: 'http://h', when: silent, network: [uni] | did you mean networks
           """)
   void a_wrong_rule_is_reported_with_its_line(String keys, String message) {
-    assertThatThrownBy(
-            () ->
-                parse("alerts:\n- {name: a, when: suspect, webhook: 'http://h'}\n- {" + keys + "}"))
+    assertThatThrownBy(() ->
+            parse("alerts:\n- {name: a, when: suspect, webhook: 'http://h'}\n- {" + keys + "}"))
         .isInstanceOfSatisfying(
             ConfigException.class,
             e -> assertThat(e.problems()).extracting(ConfigProblem::line).containsExactly(3))

@@ -23,19 +23,19 @@ import org.yaml.snakeyaml.Yaml;
 class ConfigSourceTest {
   private static final String FIRST =
       """
-    listen: 0.0.0.0:8080
-    mongo: mongodb://127.0.0.1/first
-    profiles: profiles
-    retention: 400d
-    networks: {default: "007", aliases: {a.b: "8", mapping: secret}}
-    security:
-      tokens:
-        - {principal: ops, tokenFile: secret, rights: [admin]}
-        - {principal: feed, token: "$${NOT_A_VARIABLE}", rights: [put]}
-        - {principal: guest, token: ${MESOHUB_UNSET:-from-a-default}, rights: [read]}
-    federation: {policies: {"8": private}}
-    senders: {listen: "0.0.0.0:8090", stations: [{network: n, station: s, keyFile: secret}]}
-    """;
+      listen: 0.0.0.0:8080
+      mongo: mongodb://127.0.0.1/first
+      profiles: profiles
+      retention: 400d
+      networks: {default: "007", aliases: {a.b: "8", mapping: secret}}
+      security:
+        tokens:
+          - {principal: ops, tokenFile: secret, rights: [admin]}
+          - {principal: feed, token: "$${NOT_A_VARIABLE}", rights: [put]}
+          - {principal: guest, token: ${MESOHUB_UNSET:-from-a-default}, rights: [read]}
+      federation: {policies: {"8": private}}
+      senders: {listen: "0.0.0.0:8090", stations: [{network: n, station: s, keyFile: secret}]}
+      """;
 
   @TempDir Path folder;
 

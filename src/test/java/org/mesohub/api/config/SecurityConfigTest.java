@@ -27,12 +27,12 @@ class SecurityConfigTest {
     NodeConfig config =
         parse(
             """
-   # ${UNSET}
-   listen: ${HOST:-127.0.0.1}:${PORT}
-   mongo: ${EMPTY:-}
-   data: "$${PORT}/$PORT"
-   security: {tokens: [{principal: a, token: ${SECRET}, rights: [${RIGHT:-read}]}]}
-   """);
+            # ${UNSET}
+            listen: ${HOST:-127.0.0.1}:${PORT}
+            mongo: ${EMPTY:-}
+            data: "$${PORT}/$PORT"
+            security: {tokens: [{principal: a, token: ${SECRET}, rights: [${RIGHT:-read}]}]}
+            """);
     assertThat(config.listen()).hasToString("127.0.0.1:9000");
     assertThat(config.mongoUri()).isNull();
     assertThat(config.data()).hasToString("${PORT}/$PORT");
@@ -89,21 +89,19 @@ class SecurityConfigTest {
         .isEqualTo(new Reconfiguration(parse(reloadable), List.of("retention")));
     assertThatThrownBy(() -> Reconfiguration.of(running, parse(""), false))
         .hasMessageContaining("everyone all rights");
-    assertThatThrownBy(
-            () ->
-                Reconfiguration.of(
-                    running,
-                    parse("security: {anonymous: [read]}\nfederation: {policies: {a: private}}"),
-                    false))
+    assertThatThrownBy(() ->
+            Reconfiguration.of(
+                running,
+                parse("security: {anonymous: [read]}\nfederation: {policies: {a: private}}"),
+                false))
         .hasMessageContaining("federation.policies");
   }
 
   @Test
   void a_reload_fails_rather_than_leave_a_policy_unapplied() {
-    assertThatThrownBy(
-            () ->
-                Reconfiguration.of(
-                    parse(READER), parse(READER + "federation: {policies: {a: private}}"), false))
+    assertThatThrownBy(() ->
+            Reconfiguration.of(
+                parse(READER), parse(READER + "federation: {policies: {a: private}}"), false))
         .hasMessageContaining("federation.policies has changed");
   }
 

@@ -54,11 +54,10 @@ class CopiesTest {
           boolean here =
               copies.own() != null
                   && copies.own().stream()
-                      .anyMatch(
-                          part ->
-                              part.firstDay() <= at
-                                  && at <= part.lastDay()
-                                  && part.networks().contains(network));
+                      .anyMatch(part ->
+                          part.firstDay() <= at
+                              && at <= part.lastDay()
+                              && part.networks().contains(network));
           assertThat(here)
               .as("seed %d, here", seed)
               .isEqualTo(several && has(all.get(0), day, network));

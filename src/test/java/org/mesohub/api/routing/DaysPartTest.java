@@ -12,11 +12,8 @@ import org.junit.jupiter.api.Test;
 class DaysPartTest {
   private static boolean has(List<DaysPart> parts, int day, String network) {
     return parts.stream()
-        .anyMatch(
-            part ->
-                part.firstDay() <= day
-                    && day <= part.lastDay()
-                    && part.networks().contains(network));
+        .anyMatch(part ->
+            part.firstDay() <= day && day <= part.lastDay() && part.networks().contains(network));
   }
 
   @Test

@@ -18,9 +18,8 @@ class PeerTableTest {
 
   private void mark(String prefix, String... clusters) {
     List.of(clusters)
-        .forEach(
-            name ->
-                registers.put(prefix + name, new Registers.Value(1, ByteString.copyFromUtf8("1"))));
+        .forEach(name ->
+            registers.put(prefix + name, new Registers.Value(1, ByteString.copyFromUtf8("1"))));
   }
 
   private void store(String cluster, Consumer<PartnerSetting.Builder> change) {

@@ -35,14 +35,12 @@ class BenchTargetsTest {
 
   private static BenchTargets targets() {
     var days = new TreeMap<String, DayInfo>();
-    ROWS.forEach(
-        (name, times) -> {
-          for (long time : times) {
-            String day = Instant.ofEpochMilli(time / 1_000).toString().substring(0, 10);
-            days.put(
-                day, DayInfo.newBuilder().setDay(day).addNetworks(name.substring(0, 1)).build());
-          }
-        });
+    ROWS.forEach((name, times) -> {
+      for (long time : times) {
+        String day = Instant.ofEpochMilli(time / 1_000).toString().substring(0, 10);
+        days.put(day, DayInfo.newBuilder().setDay(day).addNetworks(name.substring(0, 1)).build());
+      }
+    });
     return BenchTargets.of(
         List.copyOf(days.values()), ROWS.keySet().stream().map(BenchTargetsTest::station).toList());
   }

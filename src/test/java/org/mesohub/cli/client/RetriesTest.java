@@ -45,14 +45,13 @@ class RetriesTest {
     var attempts = new Retries(1, () -> moves++, told::add, waits::add);
     int[] at = new int[1];
     String done =
-        attempts.run(
-            () -> {
-              if (at[0]++ < 10) {
-                attempts.progressed();
-                throw CallException.lost("broke off");
-              }
-              return "done";
-            });
+        attempts.run(() -> {
+          if (at[0]++ < 10) {
+            attempts.progressed();
+            throw CallException.lost("broke off");
+          }
+          return "done";
+        });
     assertThat(done).isEqualTo("done");
     assertThat(waits).hasSize(10).containsOnly(250L);
   }
@@ -72,12 +71,11 @@ class RetriesTest {
   private String run(int retries, GrpcStatus... failures) {
     var left = new ArrayDeque<>(Arrays.asList(failures));
     return new Retries(retries, () -> moves++, told::add, waits::add)
-        .run(
-            () -> {
-              if (left.isEmpty()) {
-                return "done";
-              }
-              throw CallException.of(left.remove(), "");
-            });
+        .run(() -> {
+          if (left.isEmpty()) {
+            return "done";
+          }
+          throw CallException.of(left.remove(), "");
+        });
   }
 }

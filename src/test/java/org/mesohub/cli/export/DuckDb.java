@@ -74,11 +74,10 @@ final class DuckDb {
             """
                 .formatted(csv));
     for (Map<String, String> row : expected) {
-      row.replaceAll(
-          (name, text) ->
-              name.endsWith("!text") || List.of("network", "station", "month").contains(name)
-                  ? text
-                  : number(text));
+      row.replaceAll((name, text) ->
+          name.endsWith("!text") || List.of("network", "station", "month").contains(name)
+              ? text
+              : number(text));
     }
     expected.sort(
         Comparator.<Map<String, String>, String>comparing(row -> row.get("month"))

@@ -376,10 +376,8 @@ class CheckIT {
 
     assertThat(segments)
         .hasSize(3)
-        .allSatisfy(
-            one ->
-                assertThat(one.toString())
-                    .contains("2012-03-06T00:00:00Z", "2012-03-06T23:00:00Z"));
+        .allSatisfy(one ->
+            assertThat(one.toString()).contains("2012-03-06T00:00:00Z", "2012-03-06T23:00:00Z"));
   }
 
   @Test

@@ -42,10 +42,9 @@ class StatisticsOptionTest {
 
   static Stream<Arguments> options() {
     return Stream.of(false, true)
-        .flatMap(
-            ofIndices ->
-                StatisticsOption.of(ofIndices).stream()
-                    .map(one -> Arguments.of(one.name(), ofIndices, one)));
+        .flatMap(ofIndices ->
+            StatisticsOption.of(ofIndices).stream()
+                .map(one -> Arguments.of(one.name(), ofIndices, one)));
   }
 
   private static StatisticsOptions parse(String query) {

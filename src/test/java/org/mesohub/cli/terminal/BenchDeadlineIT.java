@@ -35,12 +35,11 @@ class BenchDeadlineIT {
     server =
         vertx
             .createHttpServer(new HttpServerOptions().setHost("127.0.0.1").setPort(0))
-            .requestHandler(
-                request -> {
-                  connections.add(request.connection());
-                  timeouts.add(String.valueOf(request.getHeader("grpc-timeout")));
-                  request.response().exceptionHandler(reset -> takenBack.release());
-                })
+            .requestHandler(request -> {
+              connections.add(request.connection());
+              timeouts.add(String.valueOf(request.getHeader("grpc-timeout")));
+              request.response().exceptionHandler(reset -> takenBack.release());
+            })
             .listen()
             .toCompletionStage()
             .toCompletableFuture()

@@ -164,17 +164,16 @@ class TroubleIT {
       HttpServer server =
           vertx
               .createHttpServer(new HttpServerOptions().setHost("127.0.0.1").setPort(0))
-              .requestHandler(
-                  request -> {
-                    if (request.path().startsWith("/mesohub.")) {
-                      request.connection().close();
-                    } else {
-                      request
-                          .response()
-                          .setStatusCode(404)
-                          .end(); // like a proxy that passes no reflection
-                    }
-                  })
+              .requestHandler(request -> {
+                if (request.path().startsWith("/mesohub.")) {
+                  request.connection().close();
+                } else {
+                  request
+                      .response()
+                      .setStatusCode(404)
+                      .end(); // like a proxy that passes no reflection
+                }
+              })
               .listen()
               .toCompletionStage()
               .toCompletableFuture()

@@ -73,14 +73,13 @@ class BusEndpointTest {
   void votesAndHeartbeatsDoNotWaitForEntries() throws Exception {
     CountDownLatch release = new CountDownLatch(1);
     CountDownLatch blocked = new CountDownLatch(1);
-    b.serve(
-        (kind, message) -> {
-          if (kind == FrameKind.APPEND) {
-            blocked.countDown();
-            awaitQuietly(release);
-          }
-          return CompletableFuture.completedFuture(message);
-        });
+    b.serve((kind, message) -> {
+      if (kind == FrameKind.APPEND) {
+        blocked.countDown();
+        awaitQuietly(release);
+      }
+      return CompletableFuture.completedFuture(message);
+    });
     CompletableFuture<byte[]> append = a.call("b", FrameKind.APPEND, 1, new byte[1]);
     assertThat(blocked.await(60, TimeUnit.SECONDS)).isTrue();
     assertThat(a.call("b", FrameKind.HEARTBEAT, 1, new byte[2]).get(60, TimeUnit.SECONDS))
@@ -129,15 +128,13 @@ class BusEndpointTest {
     timingOut = true;
     // In one task of the event loop on which the timeouts fire, so that none comes between.
     await(
-        Future.future(
-            done ->
-                vertx.runOnContext(
-                    turn -> {
-                      for (int i = 0; i < 3; i++) {
-                        sent.add(a.call("b", FrameKind.APPEND, 1, new byte[4 << 20]));
-                      }
-                      done.complete();
-                    })));
+        Future.future(done ->
+            vertx.runOnContext(turn -> {
+              for (int i = 0; i < 3; i++) {
+                sent.add(a.call("b", FrameKind.APPEND, 1, new byte[4 << 20]));
+              }
+              done.complete();
+            })));
     assertThat(sent.get(2)).isCompletedExceptionally();
     assertThatThrownBy(() -> sent.get(2).get()).hasMessageContaining("the send window");
     for (CompletableFuture<byte[]> each : sent) {
@@ -153,24 +150,22 @@ class BusEndpointTest {
   void heldUpFramesAreDroppedAndCounted() throws Exception {
     List<DeliveryContext<Object>> held = new ArrayList<>();
     List<byte[]> handled = new ArrayList<>();
-    b.serve(
-        (kind, message) -> {
-          synchronized (handled) {
-            handled.add(message);
-          }
-          return CompletableFuture.completedFuture(message);
-        });
+    b.serve((kind, message) -> {
+      synchronized (handled) {
+        handled.add(message);
+      }
+      return CompletableFuture.completedFuture(message);
+    });
     a.call("b", FrameKind.VOTE, 1, new byte[1]).get(60, TimeUnit.SECONDS);
     vertx
         .eventBus()
-        .addOutboundInterceptor(
-            context -> {
-              if (context.body() instanceof Frame frame && frame.kind() == FrameKind.VOTE) {
-                held.add(context);
-              } else {
-                context.next();
-              }
-            });
+        .addOutboundInterceptor(context -> {
+          if (context.body() instanceof Frame frame && frame.kind() == FrameKind.VOTE) {
+            held.add(context);
+          } else {
+            context.next();
+          }
+        });
     timingOut = true;
     CompletableFuture<byte[]> vote = a.call("b", FrameKind.VOTE, 1, new byte[2]);
     assertThatThrownBy(() -> vote.get(60, TimeUnit.SECONDS)).hasMessageContaining("Timed out");

@@ -34,13 +34,12 @@ class BusWatchdogTest {
     var probed = new CountDownLatch(1);
     vertx
         .eventBus()
-        .addOutboundInterceptor(
-            delivery -> {
-              if (delivery.body() instanceof JsonObject) {
-                probed.countDown();
-              }
-              delivery.next();
-            });
+        .addOutboundInterceptor(delivery -> {
+          if (delivery.body() instanceof JsonObject) {
+            probed.countDown();
+          }
+          delivery.next();
+        });
     self.start().await(PATIENCE_SECONDS, TimeUnit.SECONDS);
     try (var watchdog = new BusWatchdog(self, new Membership(members))) {
       watchdog.onReturn(back::add);

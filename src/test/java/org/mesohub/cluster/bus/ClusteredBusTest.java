@@ -19,10 +19,8 @@ class ClusteredBusTest {
       new Members(
           "n2",
           IntStream.rangeClosed(1, 3)
-              .mapToObj(
-                  n ->
-                      new Member(
-                          "n" + n, n, "127.0.0." + n, 5700 + n, 15700 + n, 8080 + n, "", true))
+              .mapToObj(n ->
+                  new Member("n" + n, n, "127.0.0." + n, 5700 + n, 15700 + n, 8080 + n, "", true))
               .toList());
 
   @Test

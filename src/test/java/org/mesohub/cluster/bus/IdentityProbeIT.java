@@ -117,12 +117,11 @@ class IdentityProbeIT {
     var merging = new CompletableFuture<Void>();
     for (HazelcastInstance one : both) {
       one.getLifecycleService()
-          .addLifecycleListener(
-              event -> {
-                if (event.getState() == LifecycleState.MERGING) {
-                  merging.complete(null);
-                }
-              });
+          .addLifecycleListener(event -> {
+            if (event.getState() == LifecycleState.MERGING) {
+              merging.complete(null);
+            }
+          });
     }
     merging.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
 
@@ -160,15 +159,12 @@ class IdentityProbeIT {
             membership,
             new ClusteredBus.Bind(membership.now().self().host()),
             Optional.of(tls))
-        .compose(
-            vertx -> {
-              var endpoint = new BusEndpoint(vertx, cluster, self.id(), List.of(other.id()));
-              return endpoint
-                  .start()
-                  .map(
-                      listening ->
-                          new Node(vertx, endpoint, new BusWatchdog(endpoint, membership)));
-            })
+        .compose(vertx -> {
+          var endpoint = new BusEndpoint(vertx, cluster, self.id(), List.of(other.id()));
+          return endpoint
+              .start()
+              .map(listening -> new Node(vertx, endpoint, new BusWatchdog(endpoint, membership)));
+        })
         .onSuccess(nodes::add);
   }
 

@@ -30,11 +30,10 @@ final class KilledWriter {
   private static void write(RaftFixture node, String prefix, int number) {
     String entry = prefix + number;
     node.send(entry)
-        .onSuccess(
-            answer -> {
-              System.out.print("ack " + RaftFixture.index(answer) + " " + entry + " .\n");
-              write(node, prefix, number + 1);
-            })
+        .onSuccess(answer -> {
+          System.out.print("ack " + RaftFixture.index(answer) + " " + entry + " .\n");
+          write(node, prefix, number + 1);
+        })
         .onFailure(failure -> System.out.println("failed " + failure));
   }
 }

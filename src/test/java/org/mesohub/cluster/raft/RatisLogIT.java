@@ -98,11 +98,10 @@ class RatisLogIT {
     String entry = "entry-" + number;
     node.send(entry)
         .onSuccess(answer -> told.put(RaftFixture.index(answer), entry))
-        .onComplete(
-            outcome -> {
-              done.countDown();
-              submitInTurn(node, number + step, total, step, told, done);
-            });
+        .onComplete(outcome -> {
+          done.countDown();
+          submitInTurn(node, number + step, total, step, told, done);
+        });
   }
 
   @Test

@@ -420,12 +420,8 @@ public final class Trio implements AutoCloseable {
   String states() {
     StringBuilder text = new StringBuilder();
     running()
-        .forEach(
-            node ->
-                text.append(node.log.status())
-                    .append(' ')
-                    .append(node.log.progress())
-                    .append('\n'));
+        .forEach(node ->
+            text.append(node.log.status()).append(' ').append(node.log.progress()).append('\n'));
     return text.toString();
   }
 

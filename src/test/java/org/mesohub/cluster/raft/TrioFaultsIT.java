@@ -96,15 +96,14 @@ class TrioFaultsIT {
 
   /** One leader per term. */
   private static void watch(Trio.Node node, Map<Long, String> leaders, Queue<String> wrong) {
-    node.log.onLeader(
-        change -> {
-          if (change.ready()) {
-            String other = leaders.putIfAbsent(change.term(), change.leaderId());
-            if (other != null && !other.equals(change.leaderId())) {
-              wrong.add("term %d: %s and %s".formatted(change.term(), other, change.leaderId()));
-            }
-          }
-        });
+    node.log.onLeader(change -> {
+      if (change.ready()) {
+        String other = leaders.putIfAbsent(change.term(), change.leaderId());
+        if (other != null && !other.equals(change.leaderId())) {
+          wrong.add("term %d: %s and %s".formatted(change.term(), other, change.leaderId()));
+        }
+      }
+    });
   }
 
   private static void disturb(

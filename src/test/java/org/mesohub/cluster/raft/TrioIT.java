@@ -193,17 +193,15 @@ class TrioIT {
     leader
         .send(entry)
         .onSuccess(answer -> told.put(RaftFixture.index(answer), entry))
-        .onFailure(
-            failure -> {
-              synchronized (failures) {
-                failures.add(failure);
-              }
-            })
-        .onComplete(
-            outcome -> {
-              done.countDown();
-              submitInTurn(leader, number + step, total, step, told, failures, done);
-            });
+        .onFailure(failure -> {
+          synchronized (failures) {
+            failures.add(failure);
+          }
+        })
+        .onComplete(outcome -> {
+          done.countDown();
+          submitInTurn(leader, number + step, total, step, told, failures, done);
+        });
   }
 
   @Test
@@ -227,11 +225,10 @@ class TrioIT {
       var ready = new CompletableFuture<Void>();
       old.log
           .admin()
-          .prepareBy(
-              id -> {
-                prepared.add(id);
-                return ready;
-              });
+          .prepareBy(id -> {
+            prepared.add(id);
+            return ready;
+          });
       CompletableFuture<Void> handedOver = old.log.admin().handOver(List.of(Set.of()));
       Trio.await(old.send("meanwhile"));
       assertThat(old.log.admin().isLeaving()).isFalse();
@@ -269,11 +266,10 @@ class TrioIT {
         var readyWhenAsked = new CompletableFuture<Boolean>();
         slow.log
             .admin()
-            .prepareBy(
-                id -> {
-                  readyWhenAsked.complete(slow.log.reign() > 0);
-                  return readyWhenAsked;
-                });
+            .prepareBy(id -> {
+              readyWhenAsked.complete(slow.log.reign() > 0);
+              return readyWhenAsked;
+            });
         CompletableFuture<Void> handedOver =
             asked ? slow.log.admin().transfer("") : slow.log.admin().handOver(List.of(Set.of()));
         slow.machine.release.countDown();
@@ -345,12 +341,11 @@ class TrioIT {
   void listenersLearnWhoLeadsAndWhenTheNodeMayWrite() throws Exception {
     try (Trio trio = Trio.steady(folder)) {
       ConcurrentHashMap<String, List<LeaderChange>> told = new ConcurrentHashMap<>();
-      trio.ids.forEach(
-          id -> {
-            List<LeaderChange> heard = new java.util.concurrent.CopyOnWriteArrayList<>();
-            told.put(id, heard);
-            trio.nodes.get(id).log.onLeader(heard::add);
-          });
+      trio.ids.forEach(id -> {
+        List<LeaderChange> heard = new java.util.concurrent.CopyOnWriteArrayList<>();
+        told.put(id, heard);
+        trio.nodes.get(id).log.onLeader(heard::add);
+      });
       Trio.Node first = trio.awaitLeader();
       trio.await("told", () -> last(told.get(first.id)).ready());
       first.log.admin().handOver(List.of(Set.of())).get(60, TimeUnit.SECONDS);

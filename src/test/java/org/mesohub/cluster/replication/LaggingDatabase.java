@@ -42,43 +42,39 @@ final class LaggingDatabase implements ChunkStore {
 
   @Override
   public Future<Void> put(List<Blob> chunks) {
-    return later(
-        () -> {
-          chunks.forEach(chunk -> generations.putIfAbsent(chunk.id(), next++));
-          return null;
-        });
+    return later(() -> {
+      chunks.forEach(chunk -> generations.putIfAbsent(chunk.id(), next++));
+      return null;
+    });
   }
 
   @Override
   public Future<Void> replace(Blob chunk) {
-    return later(
-        () -> {
-          generations.put(chunk.id(), next++);
-          return null;
-        });
+    return later(() -> {
+      generations.put(chunk.id(), next++);
+      return null;
+    });
   }
 
   @Override
   public Future<Void> delete(Collection<ChunkId> ids) {
     Promise<Void> done = Promise.promise();
-    events.add(
-        () -> {
-          Map<ChunkId, Long> seen = new HashMap<>(generations);
-          seen.keySet().retainAll(Set.copyOf(ids));
-          boolean slow = random.nextInt(3) == 0;
-          after(
-              slow ? random.nextInt(LATENESS_MAX) : 0,
-              () -> {
-                seen.forEach(
-                    (id, generation) -> {
-                      removed += generations.remove(id, generation) ? 1 : 0;
-                    });
-                done.tryComplete();
-              });
-          if (slow) {
-            events.add(() -> done.tryFail("no answer in time"));
-          }
-        });
+    events.add(() -> {
+      Map<ChunkId, Long> seen = new HashMap<>(generations);
+      seen.keySet().retainAll(Set.copyOf(ids));
+      boolean slow = random.nextInt(3) == 0;
+      after(
+          slow ? random.nextInt(LATENESS_MAX) : 0,
+          () -> {
+            seen.forEach((id, generation) -> {
+              removed += generations.remove(id, generation) ? 1 : 0;
+            });
+            done.tryComplete();
+          });
+      if (slow) {
+        events.add(() -> done.tryFail("no answer in time"));
+      }
+    });
     return done.future();
   }
 
@@ -89,12 +85,11 @@ final class LaggingDatabase implements ChunkStore {
 
   @Override
   public Future<Set<ChunkId>> present(Collection<ChunkId> ids) {
-    return later(
-        () -> {
-          Set<ChunkId> here = new HashSet<>(ids);
-          here.retainAll(generations.keySet());
-          return here;
-        });
+    return later(() -> {
+      Set<ChunkId> here = new HashSet<>(ids);
+      here.retainAll(generations.keySet());
+      return here;
+    });
   }
 
   private <T extends @Nullable Object> Future<T> later(Supplier<T> work) {

@@ -82,13 +82,12 @@ class PeerTlsIT {
     Member far = new Member("n2", 2, "10.0.0.2", 1, 1, 1, "10.0.0.2:1", true);
     Member near = ChunkCluster.member(1, 1);
     try (var cluster = new ChunkCluster(1, folder, LIMITS)) {
-      assertThatThrownBy(
-              () ->
-                  new ChunkPeers(
-                      cluster.vertx,
-                      new Membership(new Members("n1", List.of(near, far))),
-                      null,
-                      LIMITS))
+      assertThatThrownBy(() ->
+              new ChunkPeers(
+                  cluster.vertx,
+                  new Membership(new Members("n1", List.of(near, far))),
+                  null,
+                  LIMITS))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("mesohub cert");
     }

@@ -112,22 +112,17 @@ class RemovalSimulationTest {
       leases.merge(id, 1, Integer::sum);
       long epoch = leader().condemnEpoch();
       var waits = new boolean[] {true};
-      events.add(
-          () ->
-              member
-                  .put(epoch, List.of(blob))
-                  .onComplete(
-                      done ->
-                          events.add(
-                              () -> {
-                                if (waits[0]
-                                    && done.succeeded()
-                                    && leader().condemnEpoch() == epoch) {
-                                  named.add(id);
-                                  commits++;
-                                }
-                                release(id, waits);
-                              })));
+      events.add(() ->
+          member
+              .put(epoch, List.of(blob))
+              .onComplete(done ->
+                  events.add(() -> {
+                    if (waits[0] && done.succeeded() && leader().condemnEpoch() == epoch) {
+                      named.add(id);
+                      commits++;
+                    }
+                    release(id, waits);
+                  })));
       if (random.nextInt(4) == 0) {
         events.add(() -> release(id, waits));
       }
@@ -157,16 +152,14 @@ class RemovalSimulationTest {
           };
       int messages = 1 + random.nextInt(2);
       for (int i = 0; i < messages; i++) {
-        events.add(
-            () ->
-                member
-                    .delete(epoch, Set.of(id))
-                    .onComplete(
-                        done -> {
-                          if (done.succeeded()) {
-                            events.add(collected);
-                          }
-                        }));
+        events.add(() ->
+            member
+                .delete(epoch, Set.of(id))
+                .onComplete(done -> {
+                  if (done.succeeded()) {
+                    events.add(collected);
+                  }
+                }));
       }
       // It does not wait for a member for ever.
       events.add(collected);

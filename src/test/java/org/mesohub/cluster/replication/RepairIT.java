@@ -247,11 +247,10 @@ class RepairIT {
                 // Repair, which the leaving one waits for, must not count what is going to go.
                 Future<Set<ChunkId>> told = node.local.present(before);
                 node.membership.agreed(roster);
-                return told.map(
-                    present -> {
-                      assertThat(present).isEmpty();
-                      return present;
-                    });
+                return told.map(present -> {
+                  assertThat(present).isEmpty();
+                  return present;
+                });
               })
           .remove();
 

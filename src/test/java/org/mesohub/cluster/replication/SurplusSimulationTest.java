@@ -107,21 +107,19 @@ class SurplusSimulationTest {
       List<Future<Set<ChunkId>>> answers =
           asked.stream().map(other -> travelling(members.get(other), ids)).toList();
       return Future.all(answers)
-          .map(
-              all -> {
-                Set<ChunkId> kept = new HashSet<>(ids);
-                answers.forEach(answer -> kept.retainAll(answer.result()));
-                return kept;
-              });
+          .map(all -> {
+            Set<ChunkId> kept = new HashSet<>(ids);
+            answers.forEach(answer -> kept.retainAll(answer.result()));
+            return kept;
+          });
     }
 
     /** A question and its answer take their time; some are lost. */
     private Future<Set<ChunkId>> travelling(LocalChunks to, Set<ChunkId> ids) {
       Promise<Set<ChunkId>> answer = Promise.promise();
-      events.add(
-          () ->
-              to.present(ids)
-                  .onSuccess(here -> events.add(() -> answer.tryComplete(Set.copyOf(here)))));
+      events.add(() ->
+          to.present(ids)
+              .onSuccess(here -> events.add(() -> answer.tryComplete(Set.copyOf(here)))));
       if (random.nextInt(8) == 0) {
         events.add(() -> answer.tryFail("no answer in time"));
       }

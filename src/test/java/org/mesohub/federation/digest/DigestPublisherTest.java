@@ -42,21 +42,20 @@ class DigestPublisherTest {
     var keeper = new FilterKeeper(1);
     keeper.set(17_000, new TreeSet<>(List.of("8", "65")));
     Digest spoke = keeper.digest("spoke", 1, 1);
-    vertx.runOnContext(
-        turn -> {
-          var feed =
-              new DigestPublisher(
-                  vertx,
-                  () -> name,
-                  () -> NOTHING,
-                  () -> Future.succeededFuture(NOTHING),
-                  () -> 0,
-                  1,
-                  () -> AccessRules.of(sharing),
-                  (asker, nanos) -> List.of(new Reachable("spoke", 1, 1, 0, spoke, null)));
-          feed.start();
-          feed.listen("asker", HeartbeatPace.QUIET_AFTER, told::add, ended::add);
-        });
+    vertx.runOnContext(turn -> {
+      var feed =
+          new DigestPublisher(
+              vertx,
+              () -> name,
+              () -> NOTHING,
+              () -> Future.succeededFuture(NOTHING),
+              () -> 0,
+              1,
+              () -> AccessRules.of(sharing),
+              (asker, nanos) -> List.of(new Reachable("spoke", 1, 1, 0, spoke, null)));
+      feed.start();
+      feed.listen("asker", HeartbeatPace.QUIET_AFTER, told::add, ended::add);
+    });
   }
 
   private Told next() throws InterruptedException {

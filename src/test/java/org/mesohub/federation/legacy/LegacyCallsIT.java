@@ -45,21 +45,20 @@ class LegacyCallsIT {
     script.callHandler(
         CommunicationServiceGrpcService.getHandler,
         call ->
-            call.handler(
-                request -> {
-                  call.errorHandler(reset -> cancelled.countDown());
-                  var text = ByteString.copyFromUtf8("x".repeat(TEXT_BYTES));
-                  for (int i = 0; i < texts; i++) {
-                    call.response()
-                        .write(
-                            Response.newBuilder()
-                                .setDatFragment(DatFragment.newBuilder().setData(text))
-                                .build());
-                  }
-                  if (texts * TEXT_BYTES < DAY_BYTES_MAX) {
-                    call.response().end();
-                  }
-                }));
+            call.handler(request -> {
+              call.errorHandler(reset -> cancelled.countDown());
+              var text = ByteString.copyFromUtf8("x".repeat(TEXT_BYTES));
+              for (int i = 0; i < texts; i++) {
+                call.response()
+                    .write(
+                        Response.newBuilder()
+                            .setDatFragment(DatFragment.newBuilder().setData(text))
+                            .build());
+              }
+              if (texts * TEXT_BYTES < DAY_BYTES_MAX) {
+                call.response().end();
+              }
+            }));
     HttpServer server =
         vertx
             .createHttpServer()
@@ -78,11 +77,10 @@ class LegacyCallsIT {
 
   private List<byte[]> day() throws Exception {
     var day = new CompletableFuture<List<byte[]>>();
-    vertx.runOnContext(
-        own ->
-            new LegacyCalls(client, "a", List.of(), Long.MAX_VALUE, DAY_BYTES_MAX)
-                .rows(new Day(17_600).range())
-                .onComplete(day::complete, day::completeExceptionally));
+    vertx.runOnContext(own ->
+        new LegacyCalls(client, "a", List.of(), Long.MAX_VALUE, DAY_BYTES_MAX)
+            .rows(new Day(17_600).range())
+            .onComplete(day::complete, day::completeExceptionally));
     return day.get(60, TimeUnit.SECONDS);
   }
 

@@ -176,19 +176,14 @@ class AskedByOthersTest {
     int port =
         vertx
             .createHttpServer()
-            .requestHandler(
-                asked ->
-                    asked.endHandler(
-                        whole -> {
-                          HttpServerResponse response =
-                              asked.response().putHeader("content-type", "application/grpc");
-                          response.write(
-                              Buffer.buffer()
-                                  .appendByte((byte) 0)
-                                  .appendInt(end.length)
-                                  .appendBytes(end));
-                          response.putTrailer("grpc-status", "0").end();
-                        }))
+            .requestHandler(asked ->
+                asked.endHandler(whole -> {
+                  HttpServerResponse response =
+                      asked.response().putHeader("content-type", "application/grpc");
+                  response.write(
+                      Buffer.buffer().appendByte((byte) 0).appendInt(end.length).appendBytes(end));
+                  response.putTrailer("grpc-status", "0").end();
+                }))
             .listen(0, "127.0.0.1")
             .await(60, TimeUnit.SECONDS)
             .actualPort();
@@ -209,13 +204,11 @@ class AskedByOthersTest {
             new PeerClient(vertx, hub.peer(), null));
     var anywhere = new Reach(Scope.ALL, Reach.NO_DEADLINE);
     Listed<NodeApi.StationInfo> stations =
-        Future.<Listed<NodeApi.StationInfo>>future(
-                listed ->
-                    vertx.runOnContext(
-                        turn ->
-                            lister(books, clients)
-                                .list(STATIONS, local, Selection.ALL, anywhere)
-                                .onComplete(listed)))
+        Future.<Listed<NodeApi.StationInfo>>future(listed ->
+                vertx.runOnContext(turn ->
+                    lister(books, clients)
+                        .list(STATIONS, local, Selection.ALL, anywhere)
+                        .onComplete(listed)))
             .await(60, TimeUnit.SECONDS);
     assertThat(stations.peers())
         .containsExactlyInAnyOrder(new PeerOutcome("hub", State.OK, 0, ""), reached);

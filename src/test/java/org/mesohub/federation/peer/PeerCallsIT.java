@@ -84,13 +84,12 @@ class PeerCallsIT {
   }
 
   private static void nothing(HttpServerRequest request) {
-    request.endHandler(
-        whole ->
-            request
-                .response()
-                .putHeader("content-type", "application/grpc")
-                .putTrailer("grpc-status", "0")
-                .end());
+    request.endHandler(whole ->
+        request
+            .response()
+            .putHeader("content-type", "application/grpc")
+            .putTrailer("grpc-status", "0")
+            .end());
   }
 
   private static PeerTracker book(Dial dial, Endpoint... endpoints) {
@@ -106,24 +105,22 @@ class PeerCallsIT {
     PeerTracker book =
         book(
             Dial.BOTH,
-            serve(
-                request -> {
-                  timeout.complete(String.valueOf(request.getHeader("grpc-timeout")));
-                  nothing(request);
-                }));
+            serve(request -> {
+              timeout.complete(String.valueOf(request.getHeader("grpc-timeout")));
+              nothing(request);
+            }));
     var peers =
         new PeerListClient(vertx, "here", Map.of("peer", new PeerClient(vertx, book.peer(), null)));
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
-    vertx.runOnContext(
-        turn ->
-            peers.request(
-                book,
-                book.names(),
-                FederationServiceGrpcClient.Stations,
-                FederationCodec.write(new RelayedList(TICKET, TWO_DAYS, 0)),
-                new WaitBudget(vertx, Duration.ofSeconds(PATIENCE_S), deadline),
-                call -> {},
-                messages -> Listed.own(List.of())));
+    vertx.runOnContext(turn ->
+        peers.request(
+            book,
+            book.names(),
+            FederationServiceGrpcClient.Stations,
+            FederationCodec.write(new RelayedList(TICKET, TWO_DAYS, 0)),
+            new WaitBudget(vertx, Duration.ofSeconds(PATIENCE_S), deadline),
+            call -> {},
+            messages -> Listed.own(List.of())));
     assertThat(timeout.get(PATIENCE_S, TimeUnit.SECONDS)).matches("[0-9]+[mun]");
   }
 
@@ -156,13 +153,12 @@ class PeerCallsIT {
   }
 
   private static void one(HttpServerRequest request, MessageLite message) {
-    request.endHandler(
-        whole -> {
-          HttpServerResponse response =
-              request.response().putHeader("content-type", "application/grpc");
-          response.write(frame(message.toByteArray()));
-          response.putTrailer("grpc-status", "0").end();
-        });
+    request.endHandler(whole -> {
+      HttpServerResponse response =
+          request.response().putHeader("content-type", "application/grpc");
+      response.write(frame(message.toByteArray()));
+      response.putTrailer("grpc-status", "0").end();
+    });
   }
 
   @Test
@@ -170,10 +166,9 @@ class PeerCallsIT {
     PeerTracker book =
         book(Dial.CONTRACT, serve(asked -> one(asked, Response.getDefaultInstance())));
     book.breaker().trip(System.nanoTime());
-    vertx.runOnContext(
-        turn ->
-            new LegacyHealthCheck(vertx, "here", book, new PeerClient(vertx, book.peer(), null))
-                .start());
+    vertx.runOnContext(turn ->
+        new LegacyHealthCheck(vertx, "here", book, new PeerClient(vertx, book.peer(), null))
+            .start());
     var answers = new CompletableFuture<Void>();
     vertx.setPeriodic(
         100,
@@ -209,20 +204,19 @@ class PeerCallsIT {
     var sent = new AtomicInteger();
     Buffer batch = frame(batch(1 << 20));
     Endpoint at =
-        serve(
-            request -> {
-              HttpServerResponse response = request.response();
-              response.putHeader("content-type", "application/grpc");
-              var header = QueryResponse.newBuilder().setHeader(QueryHeader.getDefaultInstance());
-              response.write(frame(header.build().toByteArray()));
-              vertx.setPeriodic(
-                  1,
-                  turn -> {
-                    if (!response.writeQueueFull()) {
-                      response.write(batch).onSuccess(gone -> sent.incrementAndGet());
-                    }
-                  });
-            });
+        serve(request -> {
+          HttpServerResponse response = request.response();
+          response.putHeader("content-type", "application/grpc");
+          var header = QueryResponse.newBuilder().setHeader(QueryHeader.getDefaultInstance());
+          response.write(frame(header.build().toByteArray()));
+          vertx.setPeriodic(
+              1,
+              turn -> {
+                if (!response.writeQueueFull()) {
+                  response.write(batch).onSuccess(gone -> sent.incrementAndGet());
+                }
+              });
+        });
     PeerTracker book = book(Dial.BOTH, at);
     var rows =
         new PeerRows(
@@ -234,10 +228,9 @@ class PeerCallsIT {
             0);
     var query = new RelayedQuery(TICKET, Query.of(TWO_DAYS), false, List.of(), 0, true);
     var begun = new CompletableFuture<Void>();
-    vertx.runOnContext(
-        turn ->
-            rows.begin(new PeerClient(vertx, book.peer(), null), false, query)
-                .onComplete(begun::complete, begun::completeExceptionally));
+    vertx.runOnContext(turn ->
+        rows.begin(new PeerClient(vertx, book.peer(), null), false, query)
+            .onComplete(begun::complete, begun::completeExceptionally));
     begun.get(PATIENCE_S, TimeUnit.SECONDS);
     int before;
     do {
@@ -322,11 +315,10 @@ class PeerCallsIT {
     context.runOnContext(
         turn -> ask.begin().compose(begun -> ask.next()).onComplete(ended -> over.complete(null)));
     workers.held.get(PATIENCE_S, TimeUnit.SECONDS);
-    context.runOnContext(
-        turn -> {
-          ask.close();
-          workers.release.complete();
-        });
+    context.runOnContext(turn -> {
+      ask.close();
+      workers.release.complete();
+    });
     over.get(PATIENCE_S, TimeUnit.SECONDS);
     assertThat(book.isIdle()).isTrue();
   }

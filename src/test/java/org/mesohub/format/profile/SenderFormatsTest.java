@@ -22,13 +22,13 @@ class SenderFormatsTest {
 
   private static String uplink(String members) {
     return """
-        {'end_device_ids': {'device_id': 'roof', 'application_ids': {'application_id': 'wx'}},
-         'received_at': '2024-05-01T12:00:00.123456789Z',
-         'uplink_message': {'f_port': 2, 'f_cnt': 7, 'frm_payload': 'AQID', %s,
-           'rx_metadata': [{'gateway_ids': {'gateway_id': 'g'}, 'time': '2024-05-01T11:00:00Z',
-             'rssi': -80, 'location': {'latitude': 1.5, 'longitude': 2.5, 'altitude': 99}}],
-           'settings': {'frequency': '868100000', 'timestamp': 12345}}}
-        """
+    {'end_device_ids': {'device_id': 'roof', 'application_ids': {'application_id': 'wx'}},
+     'received_at': '2024-05-01T12:00:00.123456789Z',
+     'uplink_message': {'f_port': 2, 'f_cnt': 7, 'frm_payload': 'AQID', %s,
+       'rx_metadata': [{'gateway_ids': {'gateway_id': 'g'}, 'time': '2024-05-01T11:00:00Z',
+         'rssi': -80, 'location': {'latitude': 1.5, 'longitude': 2.5, 'altitude': 99}}],
+       'settings': {'frequency': '868100000', 'timestamp': 12345}}}
+    """
         .formatted(members);
   }
 
@@ -45,7 +45,8 @@ class SenderFormatsTest {
                 """
                 'decoded_payload': {'temperature': 0, 'rain_mm': 12.5}, 'normalized_payload': [
                   {'air': {'temperature': 0, 'relativeHumidity': 80}, 'rain': {'cumulative': 12.5}},
-                  {'time': '2024-05-01T11:50:00Z', 'soil': {'depth': 10, 'temperature': 9.5}}]"""));
+                  {'time': '2024-05-01T11:50:00Z', 'soil': {'depth': 10, 'temperature': 9.5}}]\
+                """));
 
     assertThat(put.format).isEqualTo("tts");
     assertThat(put.sink.warnings)
@@ -78,7 +79,8 @@ class SenderFormatsTest {
             uplink(
                 """
                 'decoded_payload': {'wind_speed_ms': 3, 'temperature': 18.5, 'BatV': 3.1, 'id': 4, 'state': 'ok'},
-                'locations': {'user': {'latitude': 52.5, 'longitude': 13.4, 'source': 'SOURCE_REGISTRY'}}"""));
+                'locations': {'user': {'latitude': 52.5, 'longitude': 13.4, 'source': 'SOURCE_REGISTRY'}}\
+                """));
 
     assertThat(rows)
         .containsExactly(

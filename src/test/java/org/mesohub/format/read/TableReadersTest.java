@@ -299,11 +299,10 @@ public class TableReadersTest {
     assertThatThrownBy(
             () -> read(SourceHints.NONE.withMapping("station:a\ntime=t\nfoo=b"), "t,b\n"))
         .hasMessageContaining("line 3 of the mapping names 'foo'");
-    assertThatThrownBy(
-            () ->
-                read(
-                    SourceHints.NONE.withMapping("station:a\ntime=t\nTMPF=b"),
-                    "t,b\n2018-01-01 10:00,1\n"))
+    assertThatThrownBy(() ->
+            read(
+                SourceHints.NONE.withMapping("station:a\ntime=t\nTMPF=b"),
+                "t,b\n2018-01-01 10:00,1\n"))
         .hasMessageContaining("table's timestamps have no time zone");
     Collected summed =
         read(

@@ -68,9 +68,8 @@ class WideInputTest {
   void a_heading_longer_than_a_line_fails_the_put_instead_of_every_row() {
     assertThatThrownBy(() -> Collected.of("network,station,time," + names(20_000, "[K]") + "\n"))
         .hasMessageContaining("limit is 4,096");
-    assertThatThrownBy(
-            () ->
-                Collected.of("network,station,time," + names(2_000, "_".repeat(40) + "[K]") + "\n"))
+    assertThatThrownBy(() ->
+            Collected.of("network,station,time," + names(2_000, "_".repeat(40) + "[K]") + "\n"))
         .hasMessageContaining("heading is longer");
   }
 
@@ -106,10 +105,8 @@ class WideInputTest {
 
       assertThat(sink.rows()).as("seed %d", seed).isEqualTo(expected);
       assertThat(sink.batches)
-          .allMatch(
-              batch ->
-                  batch.columns().stream().mapToInt(cells -> cells.states().length).sum()
-                      <= 1 << 20);
+          .allMatch(batch ->
+              batch.columns().stream().mapToInt(cells -> cells.states().length).sum() <= 1 << 20);
     }
   }
 
@@ -131,12 +128,11 @@ class WideInputTest {
     var note = new Column("note", "", 0, 0, "", ValueKind.TEXT);
     assertThat(read.cell(0, note)).startsWith("10000x");
     assertThat(read.batches)
-        .allMatch(
-            batch ->
-                ((ColumnVector.Texts) batch.columns().get(batch.indexOf(note).orElseThrow()))
-                        .dictionary()
-                        .length
-                    < 4_100);
+        .allMatch(batch ->
+            ((ColumnVector.Texts) batch.columns().get(batch.indexOf(note).orElseThrow()))
+                    .dictionary()
+                    .length
+                < 4_100);
   }
 
   @Test
@@ -185,10 +181,9 @@ class WideInputTest {
 
   private static String synoptic(int stations) {
     return IntStream.range(0, stations)
-        .mapToObj(
-            i ->
-                "{\"STID\":\"S%d\",\"MNET_ID\":\"1\",\"OBSERVATIONS\":{\"date_time\":[\"%s\"],\"v%d_set_1\":[%d]}}"
-                    .formatted(i, TIME, i, i))
+        .mapToObj(i ->
+            "{\"STID\":\"S%d\",\"MNET_ID\":\"1\",\"OBSERVATIONS\":{\"date_time\":[\"%s\"],\"v%d_set_1\":[%d]}}"
+                .formatted(i, TIME, i, i))
         .collect(Collectors.joining(",", "{\"STATION\":[", "]}"));
   }
 }

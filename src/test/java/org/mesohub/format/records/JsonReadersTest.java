@@ -259,10 +259,9 @@ public class JsonReadersTest {
     String text = KEY + ",\"site[]!text\":\"Zürich\"}";
 
     assertThat(Stream.of(StandardCharsets.ISO_8859_1, StandardCharsets.UTF_16))
-        .allSatisfy(
-            charset ->
-                assertThat(Collected.of(text.getBytes(charset)).rows())
-                    .containsExactly(ROW + " site[]!text=Zürich"));
+        .allSatisfy(charset ->
+            assertThat(Collected.of(text.getBytes(charset)).rows())
+                .containsExactly(ROW + " site[]!text=Zürich"));
   }
 
   @Test

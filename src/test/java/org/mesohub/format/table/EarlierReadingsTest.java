@@ -41,10 +41,9 @@ class EarlierReadingsTest {
         input.hints(),
         input
             .answers()
-            .withStored(
-                (of, column) ->
-                    List.of("", station).contains(of.station())
-                        && List.of(columns).contains(ColumnNames.describe(column))));
+            .withStored((of, column) ->
+                List.of("", station).contains(of.station())
+                    && List.of(columns).contains(ColumnNames.describe(column))));
   }
 
   /** Asserts that the rows are stored with a question, which has no default. */

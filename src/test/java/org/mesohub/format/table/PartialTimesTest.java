@@ -19,21 +19,21 @@ class PartialTimesTest {
 
   private static String summary(String month, String day) {
     return """
-               Monthly Climatological Summary for %s
+           Monthly Climatological Summary for %s
 
-        NAME: Barn   CITY:   STATE:
-               TEMPERATURE (°C), RAIN  (mm), WIND SPEED (km/hr)
+    NAME: Barn   CITY:   STATE:
+           TEMPERATURE (°C), RAIN  (mm), WIND SPEED (km/hr)
 
-                                    HEAT COOL      AVG
-            MEAN                    DEG  DEG       WIND            DOM
-        DAY TEMP HIGH TIME LOW TIME DAYS DAYS RAIN SPEED HIGH TIME DIR
-        --------------------------------------------------------------
-        %s
-         2
-        --------------------------------------------------------------
-            9.8 14.6 1 1.7 1 8.5 0.0 0.2 3.1 19.3 1 SE
-        Max >=  32.0:  0
-        """
+                                HEAT COOL      AVG
+        MEAN                    DEG  DEG       WIND            DOM
+    DAY TEMP HIGH TIME LOW TIME DAYS DAYS RAIN SPEED HIGH TIME DIR
+    --------------------------------------------------------------
+    %s
+     2
+    --------------------------------------------------------------
+        9.8 14.6 1 1.7 1 8.5 0.0 0.2 3.1 19.3 1 SE
+    Max >=  32.0:  0
+    """
         .formatted(month, day);
   }
 

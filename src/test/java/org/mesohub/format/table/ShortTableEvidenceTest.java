@@ -29,16 +29,16 @@ class ShortTableEvidenceTest {
       delimiter = '|',
       textBlock =
           """
-      rain_mm | 10 | 0 2 4.6 2.2 1.8 3.4 1.2 0 | lwe_precipitation_rate[mm/h]
-      rain_mm | 10 | 0 4 8 0 4 0 12 0 | lwe_precipitation_rate[mm/h]
-      rain_mm,Daily Rain (mm) | 30 | 0,0 0.4,0.2 6,3.2 2,4.2 0,4.2 | lwe_precipitation_rate[mm/h]
-      rain_mm | 10 | 0 0.2 0.6*5 0.4 0 | /3600s
-      rain_mm | 360 | 0 1 3*3 2 0 0.2*4 0 | /86400s
-      rain_mm | 10 | 0 0.2 0.6*2 1*2 | precipitation_since_local_midnight
-      rain_mm | 10 | 31.2*2 31.4 | precipitation_gauge_total
-      dailyrainin | 60 | 0 1*28 0 1*28 0 1*28 0 1*28 0 | precipitation_gauge_total
-      wind_dir | 1 | 8*30 | scale wind_dir : 22.5
-      """)
+          rain_mm | 10 | 0 2 4.6 2.2 1.8 3.4 1.2 0 | lwe_precipitation_rate[mm/h]
+          rain_mm | 10 | 0 4 8 0 4 0 12 0 | lwe_precipitation_rate[mm/h]
+          rain_mm,Daily Rain (mm) | 30 | 0,0 0.4,0.2 6,3.2 2,4.2 0,4.2 | lwe_precipitation_rate[mm/h]
+          rain_mm | 10 | 0 0.2 0.6*5 0.4 0 | /3600s
+          rain_mm | 360 | 0 1 3*3 2 0 0.2*4 0 | /86400s
+          rain_mm | 10 | 0 0.2 0.6*2 1*2 | precipitation_since_local_midnight
+          rain_mm | 10 | 31.2*2 31.4 | precipitation_gauge_total
+          dailyrainin | 60 | 0 1*28 0 1*28 0 1*28 0 1*28 0 | precipitation_gauge_total
+          wind_dir | 1 | 8*30 | scale wind_dir : 22.5
+          """)
   void a_doubt_offers_the_right_reading(String headings, int minutes, String runs, String right) {
     var questions = table(headings, minutes, runs).read().questions;
     assertThat(questions).extracting(Question::proposal).containsExactly("");
@@ -51,15 +51,15 @@ class ShortTableEvidenceTest {
       delimiter = '|',
       textBlock =
           """
-      rain_mm | 60 | 0*744
-      rain_mm | 10 | 0 0.2*3 0 0.2 0.4 0.2*4 0*3 0.2 0
-      rain_mm | 60 | 0 0.1*5 0.2 0.1*2 0
-      rain_mm | 10 | 0 0.2 3.4 9.8 4 1.2 0.4 0
-      rain_mm | 10 | 0.2 0.6 1.4
-      rain_mm,Daily Rain (mm) | 30 | 9,9 0.2,9.2 3,12.2 0,12.2
-      dailyrainin | 60 | 0 1*23 0 1*23 0 1*23 0 1*23 0
-      wind_dir | 1 | 180*30
-      """)
+          rain_mm | 60 | 0*744
+          rain_mm | 10 | 0 0.2*3 0 0.2 0.4 0.2*4 0*3 0.2 0
+          rain_mm | 60 | 0 0.1*5 0.2 0.1*2 0
+          rain_mm | 10 | 0 0.2 3.4 9.8 4 1.2 0.4 0
+          rain_mm | 10 | 0.2 0.6 1.4
+          rain_mm,Daily Rain (mm) | 30 | 9,9 0.2,9.2 3,12.2 0,12.2
+          dailyrainin | 60 | 0 1*23 0 1*23 0 1*23 0 1*23 0
+          wind_dir | 1 | 180*30
+          """)
   void ordinary_weather_raises_nothing(String headings, int minutes, String runs) {
     assertThat(table(headings, minutes, runs).read().warnings).isEmpty();
   }

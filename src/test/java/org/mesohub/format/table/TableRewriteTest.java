@@ -183,13 +183,10 @@ class TableRewriteTest {
     private List<String> headings(Layout layout) {
       int letterCase = random.nextInt(3);
       return layout.headings.stream()
-          .map(
-              name ->
-                  letterCase == 0
-                      ? name
-                      : letterCase == 1
-                          ? name.toUpperCase(Locale.ROOT)
-                          : name.toLowerCase(Locale.ROOT))
+          .map(name ->
+              letterCase == 0
+                  ? name
+                  : letterCase == 1 ? name.toUpperCase(Locale.ROOT) : name.toLowerCase(Locale.ROOT))
           .collect(Collectors.toCollection(ArrayList::new));
     }
 

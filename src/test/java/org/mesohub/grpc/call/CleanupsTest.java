@@ -35,10 +35,9 @@ class CleanupsTest {
   @Test
   void aFailingActionDoesNotStopTheOthers() {
     cleanups.add(() -> released.add("slot"));
-    cleanups.add(
-        () -> {
-          throw new IllegalStateException("expected by the test");
-        });
+    cleanups.add(() -> {
+      throw new IllegalStateException("expected by the test");
+    });
 
     cleanups.run();
 

@@ -46,11 +46,10 @@ class LoadShedderTest {
           continue;
         }
         now += STEP;
-        tasks.add(
-            () -> {
-              now += STEP;
-              inTime[0] += now - came <= DEADLINE ? 1 : 0;
-            });
+        tasks.add(() -> {
+          now += STEP;
+          inTime[0] += now - came <= DEADLINE ? 1 : 0;
+        });
       }
       while (!tasks.isEmpty()) {
         tasks.remove().run();

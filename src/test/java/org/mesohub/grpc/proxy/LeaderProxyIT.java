@@ -227,11 +227,10 @@ class LeaderProxyIT {
     port.close();
     port = open(TOKENS);
     var headers = new CopyOnWriteArrayList<MultiMap>();
-    leader(
-        request -> {
-          headers.add(request.headers());
-          request.response().putHeader("grpc-status", "5").end();
-        });
+    leader(request -> {
+      headers.add(request.headers());
+      request.response().putHeader("grpc-status", "5").end();
+    });
     GrpcClientRequest<CompactRequest, CompactResponse> request =
         port.request(ObservationServiceGrpcClient.Compact);
     request.headers().set("authorization", "Bearer a-secret").set("x-trace", "7");
@@ -475,14 +474,13 @@ class LeaderProxyIT {
   void aPutWhoseLeaderDiesMayHaveHappenedAndAReadIsAskedAgain() throws Exception {
     impatient();
     heartbeatsArrive();
-    leader(
-        request -> {
-          if (request.path().endsWith("Put")) {
-            request.handler(bytes -> request.connection().close());
-          } else {
-            request.endHandler(end -> request.connection().close());
-          }
-        });
+    leader(request -> {
+      if (request.path().endsWith("Put")) {
+        request.handler(bytes -> request.connection().close());
+      } else {
+        request.endHandler(end -> request.connection().close());
+      }
+    });
     GrpcClientRequest<PutRequest, PutResponse> unfinished =
         port.request(ObservationServiceGrpcClient.Put);
     var outcome = PublicPort.outcome(unfinished);
@@ -498,17 +496,14 @@ class LeaderProxyIT {
 
   @Test
   void anAnswerCutOffByTheLeadersEndIsNoWholeAnswer() throws Exception {
-    leader(
-        request ->
-            request.endHandler(
-                end -> {
-                  request.response().putHeader("content-type", "application/grpc+proto");
-                  request
-                      .response()
-                      .write(Buffer.buffer(new byte[5]))
-                      .onComplete(
-                          sent -> port.vertx.setTimer(100, turn -> request.connection().close()));
-                }));
+    leader(request ->
+        request.endHandler(end -> {
+          request.response().putHeader("content-type", "application/grpc+proto");
+          request
+              .response()
+              .write(Buffer.buffer(new byte[5]))
+              .onComplete(sent -> port.vertx.setTimer(100, turn -> request.connection().close()));
+        }));
     var read = port.call(ObservationServiceGrpcClient.Query, QueryRequest.getDefaultInstance());
     assertThat(read.responses()).hasSize(1);
     assertThat(read.status()).isEqualTo(GrpcStatus.UNAVAILABLE);
@@ -587,29 +582,26 @@ class LeaderProxyIT {
   @Tag("long")
   void aBusyLeaderIsAwaitedWhileItsHeartbeatsArrive() throws Exception {
     heartbeatsArrive();
-    blockingLeader(
-        request -> {
-          block(KeepAlive.TIMEOUT_MS + 1_000);
-          RawStatus.end(request, GrpcStatus.NOT_FOUND, "from the leader", Map.of());
-        });
+    blockingLeader(request -> {
+      block(KeepAlive.TIMEOUT_MS + 1_000);
+      RawStatus.end(request, GrpcStatus.NOT_FOUND, "from the leader", Map.of());
+    });
     assertThat(compact().status()).isEqualTo(GrpcStatus.NOT_FOUND);
   }
 
   @Test
   void aReadGoesOnToTheNewLeaderWhenTheOldOneHangsOrEnds() throws Exception {
     int next = leader().member().internalPort();
-    blockingLeader(
-        request -> {
-          leadership.leads(FakeLeadership.member("n3", next));
-          block(Long.MAX_VALUE);
-        });
+    blockingLeader(request -> {
+      leadership.leads(FakeLeadership.member("n3", next));
+      block(Long.MAX_VALUE);
+    });
     var hung = port.call(ObservationServiceGrpcClient.Query, QueryRequest.getDefaultInstance());
     assertThat(hung.status()).isEqualTo(GrpcStatus.OK);
-    leader(
-        request -> {
-          leadership.leads(FakeLeadership.member("n3", next));
-          request.connection().close();
-        });
+    leader(request -> {
+      leadership.leads(FakeLeadership.member("n3", next));
+      request.connection().close();
+    });
     var ended = port.call(ObservationServiceGrpcClient.Query, QueryRequest.getDefaultInstance());
     assertThat(ended.status()).isEqualTo(GrpcStatus.OK);
   }
@@ -687,11 +679,10 @@ class LeaderProxyIT {
   @Test
   void aThousandCallsShareOneConnection() throws Exception {
     var connections = Collections.newSetFromMap(new java.util.concurrent.ConcurrentHashMap<>());
-    leader(
-        request -> {
-          connections.add(request.connection());
-          request.endHandler(end -> request.response().putHeader("grpc-status", "0").end());
-        });
+    leader(request -> {
+      connections.add(request.connection());
+      request.endHandler(end -> request.response().putHeader("grpc-status", "0").end());
+    });
     var outcomes = new java.util.ArrayList<Future<?>>();
     for (int i = 0; i < 900; i++) {
       GrpcClientRequest<CompactRequest, CompactResponse> request =

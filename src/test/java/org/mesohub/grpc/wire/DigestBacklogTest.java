@@ -69,18 +69,17 @@ class DigestBacklogTest {
 
   private static DigestUpdate sign(DigestBacklog backlog, Map<Subject, Digest> now) {
     var sign = DigestUpdate.newBuilder().setCluster("hub").setProtocol(FederationApi.PROTOCOL);
-    now.forEach(
-        (subject, digest) -> {
-          if (subject.equals(HUB)) {
-            sign.setVersion(digest.version()).setLate(backlog.isStale(subject));
-          } else {
-            sign.addReachable(
-                Reachable.newBuilder()
-                    .setCluster(subject.cluster())
-                    .setVersion(digest.version())
-                    .setLate(backlog.isStale(subject)));
-          }
-        });
+    now.forEach((subject, digest) -> {
+      if (subject.equals(HUB)) {
+        sign.setVersion(digest.version()).setLate(backlog.isStale(subject));
+      } else {
+        sign.addReachable(
+            Reachable.newBuilder()
+                .setCluster(subject.cluster())
+                .setVersion(digest.version())
+                .setLate(backlog.isStale(subject)));
+      }
+    });
     return sign.build();
   }
 
@@ -144,11 +143,10 @@ class DigestBacklogTest {
     digests.add(told.digest());
     versions.add(told.version());
     told.reachable()
-        .forEach(
-            other -> {
-              digests.add(other.digest());
-              versions.add(other.version());
-            });
+        .forEach(other -> {
+          digests.add(other.digest());
+          versions.add(other.version());
+        });
     assertThat(digests).hasSize(right.size());
     int i = 0;
     for (Digest expected : right.values()) {

@@ -62,18 +62,16 @@ class BodyPumpIT {
         vertx
             .createHttpServer()
             .connectionHandler(opened -> opened.closeHandler(ended -> gone.countDown()))
-            .requestHandler(
-                request ->
-                    new BodyPump(
-                            vertx,
-                            () -> allowedMillis,
-                            new SendBudget(64 << 20).open("", "", request.connection()),
-                            request,
-                            new Counted(),
-                            () -> {},
-                            failure -> {})
-                        .start(
-                            vertx, new Caller("", Long.MAX_VALUE, NetworkScope.ALL, () -> revoked)))
+            .requestHandler(request ->
+                new BodyPump(
+                        vertx,
+                        () -> allowedMillis,
+                        new SendBudget(64 << 20).open("", "", request.connection()),
+                        request,
+                        new Counted(),
+                        () -> {},
+                        failure -> {})
+                    .start(vertx, new Caller("", Long.MAX_VALUE, NetworkScope.ALL, () -> revoked)))
             .listen(0, "127.0.0.1")
             .toCompletionStage()
             .toCompletableFuture()

@@ -124,11 +124,10 @@ class BufferedBodyTest {
     var begun = new AtomicInteger();
     PreparedRead read =
         await(
-            RestartableRead.of(
-                () -> {
-                  prepared.incrementAndGet();
-                  return Future.succeededFuture(new Once(begun));
-                }));
+            RestartableRead.of(() -> {
+              prepared.incrementAndGet();
+              return Future.succeededFuture(new Once(begun));
+            }));
     read.begin();
     assertThat(prepared).hasValue(1);
     read.begin();

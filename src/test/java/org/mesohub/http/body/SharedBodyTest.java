@@ -98,15 +98,14 @@ class SharedBodyTest {
   private static Future<byte[]> drain(BodySource pieces, Buffer had) {
     return pieces
         .next()
-        .compose(
-            piece -> {
-              if (piece == null) {
-                assertThat(pieces.trailers()).isEqualTo(Map.of("mesohub-sources", "a, \"b\""));
-                pieces.close();
-                return Future.succeededFuture(had.getBytes());
-              }
-              return drain(pieces, had.appendBuffer(piece));
-            });
+        .compose(piece -> {
+          if (piece == null) {
+            assertThat(pieces.trailers()).isEqualTo(Map.of("mesohub-sources", "a, \"b\""));
+            pieces.close();
+            return Future.succeededFuture(had.getBytes());
+          }
+          return drain(pieces, had.appendBuffer(piece));
+        });
   }
 
   @Test

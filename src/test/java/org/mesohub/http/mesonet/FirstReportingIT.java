@@ -113,19 +113,18 @@ class FirstReportingIT {
 
   private static List<StationInfo> stations() {
     return IntStream.range(0, STATIONS)
-        .mapToObj(
-            i ->
-                new StationInfo(
-                    new StationKey("1", "K" + i),
-                    Description.of("40.77", "-111.97", "1288", "", "", "", "", "", ""),
-                    0,
-                    2_000_000_000_000_000L,
-                    9,
-                    "",
-                    List.of("air_temperature"),
-                    List.of(),
-                    NodeApi.ListedPlace.NONE,
-                    RecordHistory.NONE))
+        .mapToObj(i ->
+            new StationInfo(
+                new StationKey("1", "K" + i),
+                Description.of("40.77", "-111.97", "1288", "", "", "", "", "", ""),
+                0,
+                2_000_000_000_000_000L,
+                9,
+                "",
+                List.of("air_temperature"),
+                List.of(),
+                NodeApi.ListedPlace.NONE,
+                RecordHistory.NONE))
         .toList();
   }
 

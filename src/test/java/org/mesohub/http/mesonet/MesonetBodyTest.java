@@ -82,23 +82,22 @@ class MesonetBodyTest {
         await(
             vertx
                 .createHttpServer()
-                .requestHandler(
-                    request ->
-                        new BodyPump(
-                                vertx,
-                                () -> StallWatch.ALLOWED_MS,
-                                new SendBudget(64 << 20).open("", "", request.connection()),
-                                request,
-                                pieces(output, rows),
-                                () -> {},
-                                failure -> {
-                                  Refusal refusal = Refusal.of(failure);
-                                  request
-                                      .response()
-                                      .setStatusCode(refusal.httpStatus())
-                                      .end(refusal.text());
-                                })
-                            .start())
+                .requestHandler(request ->
+                    new BodyPump(
+                            vertx,
+                            () -> StallWatch.ALLOWED_MS,
+                            new SendBudget(64 << 20).open("", "", request.connection()),
+                            request,
+                            pieces(output, rows),
+                            () -> {},
+                            failure -> {
+                              Refusal refusal = Refusal.of(failure);
+                              request
+                                  .response()
+                                  .setStatusCode(refusal.httpStatus())
+                                  .end(refusal.text());
+                            })
+                        .start())
                 .listen(0, "127.0.0.1"));
     return HttpClient.newHttpClient()
         .send(

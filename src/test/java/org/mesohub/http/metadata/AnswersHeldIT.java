@@ -111,28 +111,27 @@ class AnswersHeldIT {
   private List<StationInfo> stations() {
     listings.incrementAndGet();
     return IntStream.range(0, STATIONS)
-        .mapToObj(
-            i ->
-                new StationInfo(
-                    new StationKey("1", "K" + i),
-                    Description.of(
-                        "40.77",
-                        "-111.97",
-                        "1288",
-                        "A station with a name",
-                        "UT",
-                        "US",
-                        "NWS",
-                        "ACTIVE",
-                        ""),
-                    0,
-                    1,
-                    1,
-                    "",
-                    List.of(),
-                    List.of(),
-                    NodeApi.ListedPlace.NONE,
-                    RecordHistory.NONE))
+        .mapToObj(i ->
+            new StationInfo(
+                new StationKey("1", "K" + i),
+                Description.of(
+                    "40.77",
+                    "-111.97",
+                    "1288",
+                    "A station with a name",
+                    "UT",
+                    "US",
+                    "NWS",
+                    "ACTIVE",
+                    ""),
+                0,
+                1,
+                1,
+                "",
+                List.of(),
+                List.of(),
+                NodeApi.ListedPlace.NONE,
+                RecordHistory.NONE))
         .toList();
   }
 

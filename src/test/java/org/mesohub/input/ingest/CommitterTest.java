@@ -23,10 +23,9 @@ class CommitterTest {
   void anErrorReachesItsCallerAndStopsNobodyElse() throws Exception {
     try (Committer committer = committer(8)) {
       CompletableFuture<String> broken =
-          committer.exclusively(
-              () -> {
-                throw new StackOverflowError("deep");
-              });
+          committer.exclusively(() -> {
+            throw new StackOverflowError("deep");
+          });
 
       assertThatThrownBy(() -> broken.get(WAIT_SECONDS, TimeUnit.SECONDS))
           .isInstanceOf(ExecutionException.class)

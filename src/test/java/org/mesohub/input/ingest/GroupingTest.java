@@ -30,11 +30,10 @@ class GroupingTest {
   /** Keeps the committer busy until told, so that what comes now waits together. */
   private void hold() throws Exception {
     var began = new CountDownLatch(1);
-    world.committer.exclusively(
-        () -> {
-          began.countDown();
-          return go.await(30, TimeUnit.SECONDS);
-        });
+    world.committer.exclusively(() -> {
+      began.countDown();
+      return go.await(30, TimeUnit.SECONDS);
+    });
     assertThat(began.await(30, TimeUnit.SECONDS)).isTrue();
   }
 

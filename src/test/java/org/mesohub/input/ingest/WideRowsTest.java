@@ -200,9 +200,8 @@ class WideRowsTest {
 
     assertThatThrownBy(() -> put(List.of(builder.build())))
         .rootCause()
-        .satisfies(
-            failure ->
-                assertThat(Refusal.of(failure).reason()).isEqualTo(ApiException.Reason.TOO_LARGE));
+        .satisfies(failure ->
+            assertThat(Refusal.of(failure).reason()).isEqualTo(ApiException.Reason.TOO_LARGE));
   }
 
   private static RowKey key(int station, int minute) {

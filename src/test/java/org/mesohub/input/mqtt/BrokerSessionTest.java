@@ -41,13 +41,12 @@ class BrokerSessionTest extends WithFakeNode {
   void start() throws Exception {
     port =
         MqttServer.create(vertx)
-            .endpointHandler(
-                endpoint ->
-                    endpoint
-                        .subscribeHandler(
-                            asked -> connections.add(new Connection(endpoint, asked.messageId())))
-                        .publishAcknowledgeHandler(acknowledged::add)
-                        .accept(true))
+            .endpointHandler(endpoint ->
+                endpoint
+                    .subscribeHandler(
+                        asked -> connections.add(new Connection(endpoint, asked.messageId())))
+                    .publishAcknowledgeHandler(acknowledged::add)
+                    .accept(true))
             .listen(0, "127.0.0.1")
             .await()
             .actualPort();

@@ -45,17 +45,15 @@ class InboxTest extends WithFakeNode {
 
   /** Delivers messages at once, with packet ids from 1; returns how many were taken. */
   private int deliver(Inbox inbox, boolean again, String... payloads) {
-    return onContext(
-        () -> {
-          int taken = 0;
-          for (String payload : payloads) {
-            int id = taken + 1;
-            byte[] bytes = payload.replace('\'', '"').getBytes(UTF_8);
-            taken +=
-                inbox.offer("wx/a", bytes, id, false, again, () -> acknowledged.add(id)) ? 1 : 0;
-          }
-          return taken;
-        });
+    return onContext(() -> {
+      int taken = 0;
+      for (String payload : payloads) {
+        int id = taken + 1;
+        byte[] bytes = payload.replace('\'', '"').getBytes(UTF_8);
+        taken += inbox.offer("wx/a", bytes, id, false, again, () -> acknowledged.add(id)) ? 1 : 0;
+      }
+      return taken;
+    });
   }
 
   private void expectAcknowledged(int count) throws InterruptedException {
@@ -115,11 +113,10 @@ class InboxTest extends WithFakeNode {
     deliver(inbox, false, "{'rain_mm': 1}");
     Promise<Void> slow = next(storing);
 
-    onContext(
-        () -> {
-          inbox.abandon();
-          return slow.tryComplete();
-        });
+    onContext(() -> {
+      inbox.abandon();
+      return slow.tryComplete();
+    });
 
     assertThat(onContext(inbox::isEmpty)).isTrue();
     assertThat(puts).isEmpty();
@@ -160,11 +157,9 @@ class InboxTest extends WithFakeNode {
   void the_next_leader_stores_only_the_retained_messages_that_are_new() throws Exception {
     Inbox first = inbox();
     try (var log = new CapturedLog()) {
-      onContext(
-          () ->
-              IntStream.range(0, 200)
-                      .allMatch(i -> offer(first, "wx/" + i, 1_700_000_000, false, null))
-                  && offer(first, "wx/0", 1_700_000_000, true, () -> acknowledged.add(1)));
+      onContext(() ->
+          IntStream.range(0, 200).allMatch(i -> offer(first, "wx/" + i, 1_700_000_000, false, null))
+              && offer(first, "wx/0", 1_700_000_000, true, () -> acknowledged.add(1)));
       assertThat(complete(null)).hasSize(200);
       expectAcknowledged(1);
       assertThat(log.text()).containsOnlyOnce("has QoS 0");
@@ -174,12 +169,11 @@ class InboxTest extends WithFakeNode {
     expectAcknowledged(1);
 
     Inbox successor = inbox(true, "station: RENAMED");
-    onContext(
-        () ->
-            offer(successor, "wx/0", 1_700_000_060, true, null)
-                && offer(successor, "wx/1", 1_700_000_000, true, null)
-                && offer(successor, "wx/2", 1_700_000_030, true, null)
-                && offer(successor, "wx/new", 1_700_000_000, true, null));
+    onContext(() ->
+        offer(successor, "wx/0", 1_700_000_060, true, null)
+            && offer(successor, "wx/1", 1_700_000_000, true, null)
+            && offer(successor, "wx/2", 1_700_000_030, true, null)
+            && offer(successor, "wx/new", 1_700_000_000, true, null));
 
     assertThat(complete(Reason.OVERLOADED))
         .isEqualTo(complete(null))
@@ -190,10 +184,8 @@ class InboxTest extends WithFakeNode {
   void a_session_without_spans_takes_earlier_retained_messages_for_replays() throws Exception {
     Inbox upgraded = inbox(true);
     long now = clock.get() / 1_000_000;
-    onContext(
-        () ->
-            offer(upgraded, "wx/a", now - 1, true, null)
-                && offer(upgraded, "wx/b", now, true, null));
+    onContext(() ->
+        offer(upgraded, "wx/a", now - 1, true, null) && offer(upgraded, "wx/b", now, true, null));
 
     assertThat(complete(null)).containsExactly(clock.get());
   }
@@ -224,11 +216,10 @@ class InboxTest extends WithFakeNode {
     stored.put("a/spans", spans.array());
     for (long seconds : List.of(1_700_000_000L, 1_700_000_060L)) {
       Inbox inbox = inbox(false);
-      onContext(
-          () ->
-              offer(inbox, "wx/old", 1_600_000_000, true, () -> acknowledged.add(1))
-                  && IntStream.range(0, 130)
-                      .allMatch(i -> offer(inbox, "wx/" + i, seconds, true, null)));
+      onContext(() ->
+          offer(inbox, "wx/old", 1_600_000_000, true, () -> acknowledged.add(1))
+              && IntStream.range(0, 130)
+                  .allMatch(i -> offer(inbox, "wx/" + i, seconds, true, null)));
       assertThat(complete(null)).hasSize(130);
       expectAcknowledged(1);
       assertThat(stored.get("a/spans")).hasSize(spans.capacity()).isNotEqualTo(spans.array());
@@ -239,20 +230,18 @@ class InboxTest extends WithFakeNode {
   void future_times_hide_only_their_own_replays() throws Exception {
     long now = clock.get() / 1_000_000;
     Inbox first = inbox();
-    onContext(
-        () ->
-            offer(first, "wx/a", now, false, null)
-                && offer(first, "wx/a", now + 600, false, null)
-                && offer(first, "wx/a", now + 9_000, false, () -> acknowledged.add(1)));
+    onContext(() ->
+        offer(first, "wx/a", now, false, null)
+            && offer(first, "wx/a", now + 600, false, null)
+            && offer(first, "wx/a", now + 9_000, false, () -> acknowledged.add(1)));
     complete(null);
     expectAcknowledged(1);
     clock.addAndGet(900_000_000);
 
     Inbox successor = inbox(true);
-    onContext(
-        () ->
-            offer(successor, "wx/a", now + 9_000, true, null)
-                && offer(successor, "wx/a", now + 900, true, null));
+    onContext(() ->
+        offer(successor, "wx/a", now + 9_000, true, null)
+            && offer(successor, "wx/a", now + 900, true, null));
 
     assertThat(complete(null)).containsExactly(clock.get());
   }

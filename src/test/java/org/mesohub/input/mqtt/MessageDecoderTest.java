@@ -144,11 +144,10 @@ class MessageDecoderTest {
           .contains("answers set --network home \"air_temperature[Cel] = temperature\"");
 
       answers =
-          answers.withLines(
-              (network, fields) ->
-                  fields.equals(List.of("temperature"))
-                      ? "air_temperature[Cel] = temperature\nscale temperature : 0.1"
-                      : "");
+          answers.withLines((network, fields) ->
+              fields.equals(List.of("temperature"))
+                  ? "air_temperature[Cel] = temperature\nscale temperature : 0.1"
+                  : "");
       assertCells("", payload, "air_temperature=1.5");
       assertCells(
           ", mapping: 'soil_temperature[Cel] = temperature'", payload, "soil_temperature=15");
@@ -279,10 +278,9 @@ class MessageDecoderTest {
   void a_failed_search_for_a_column_does_not_discard_the_message() {
     var failure = ApiException.unavailable("no replica responds");
     answers =
-        answers.withStored(
-            (network, column) -> {
-              throw failure;
-            });
+        answers.withStored((network, column) -> {
+          throw failure;
+        });
     for (String payload : plainAndUplink("{'Temparature_degC': 15}")) {
       assertThatThrownBy(() -> decode("station: S", payload, false)).isSameAs(failure);
     }

@@ -119,12 +119,11 @@ abstract class WithFakeNode {
   List<Long> complete(Reason failure) throws InterruptedException {
     Put put = next(puts);
     assertThat(acknowledged).isEmpty();
-    onContext(
-        () ->
-            failure == null
-                ? put.outcome()
-                    .tryComplete(new PutOutcome(1, 0, 0, 0, 0, 1, "", "", false, 1, 1, List.of()))
-                : put.outcome().tryFail(new ApiException(failure, "it is " + failure)));
+    onContext(() ->
+        failure == null
+            ? put.outcome()
+                .tryComplete(new PutOutcome(1, 0, 0, 0, 0, 1, "", "", false, 1, 1, List.of()))
+            : put.outcome().tryFail(new ApiException(failure, "it is " + failure)));
     return put.times();
   }
 }

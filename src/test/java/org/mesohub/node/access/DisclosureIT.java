@@ -142,7 +142,8 @@ class DisclosureIT {
             """
             {"edits": [
               {"network": "home", "station": "ROOF", "dismissal": {"alert": "%s"}},
-              {"network": "home", "station": "ROOF", "sensor": {"variable": "indoor_temperature", "model": "WH32"}}]}"""
+              {"network": "home", "station": "ROOF", "sensor": {"variable": "indoor_temperature", "model": "WH32"}}]}\
+            """
                 .formatted(RULE))
         .expect(200);
   }
@@ -424,20 +425,19 @@ class DisclosureIT {
     Map<Client, String> outside =
         Map.of(visitor(lab), "farm", limited, "farm", writer, "farm", hub, "farm@lab");
 
-    outside.forEach(
-        (reader, network) ->
-            assertThat(farm(reader, network))
-                .contains("10.5", "63.21")
-                .doesNotContain(
-                    "21.37",
-                    "pond",
-                    "0.77",
-                    "Lounge",
-                    "18.88",
-                    "phone",
-                    "555-0100",
-                    "loam",
-                    "gate-code"));
+    outside.forEach((reader, network) ->
+        assertThat(farm(reader, network))
+            .contains("10.5", "63.21")
+            .doesNotContain(
+                "21.37",
+                "pond",
+                "0.77",
+                "Lounge",
+                "18.88",
+                "phone",
+                "555-0100",
+                "loam",
+                "gate-code"));
 
     assertThat(lab.run("access withhold farm humdity", "").err())
         .contains("no variable or heading 'humdity'");
@@ -447,18 +447,17 @@ class DisclosureIT {
         "put - --network=farm",
         "station,time,later[m]\nBARN,%s,4.44\n".formatted(NOW.minusSeconds(600)));
 
-    outside.forEach(
-        (reader, network) -> {
-          assertThat(farm(reader, network))
-              .contains("10.5", "0.77", "loam")
-              .doesNotContain("63.21", "21.37", "Lounge", "later", "4.44", "phone", "gate-code");
-          String rows = " --network=" + network + DAYS;
-          assertThat(reader.ok("get --where=pond>0" + rows)).contains("BARN");
-          assertThat(reader.ok("get --where=humidity>0" + rows)).doesNotContain("BARN");
-          assertThat(reader.ok("stats --var=humidity" + rows)).doesNotContain("63.2");
-          assertThat(reader.ok("get --var=dew_point_temperature --derive" + rows))
-              .doesNotContain("3.80");
-        });
+    outside.forEach((reader, network) -> {
+      assertThat(farm(reader, network))
+          .contains("10.5", "0.77", "loam")
+          .doesNotContain("63.21", "21.37", "Lounge", "later", "4.44", "phone", "gate-code");
+      String rows = " --network=" + network + DAYS;
+      assertThat(reader.ok("get --where=pond>0" + rows)).contains("BARN");
+      assertThat(reader.ok("get --where=humidity>0" + rows)).doesNotContain("BARN");
+      assertThat(reader.ok("stats --var=humidity" + rows)).doesNotContain("63.2");
+      assertThat(reader.ok("get --var=dew_point_temperature --derive" + rows))
+          .doesNotContain("3.80");
+    });
     lab.ok("flag -s farm/BARN -v temp --as=suspect --reason=shield --public" + DAYS);
     lab.ok("adjust -s farm/BARN -v pond --gain=2 --reason=secret" + DAYS);
     for (Client reader : List.of(visitor(lab), limited)) {

@@ -285,16 +285,14 @@ class FailingStationIT {
       damaged.node.compact();
       var lost =
           damaged.largest(
-              damaged.addedBy(
-                  () -> {
-                    put(
-                        TEMPERATURE,
-                        IntStream.range(0, 400)
-                            .mapToObj(
-                                i -> "secret,HUT,%d,1.%d".formatted(i, i * i * 7919 % 100_003))
-                            .toArray(String[]::new));
-                    damaged.node.compact();
-                  }));
+              damaged.addedBy(() -> {
+                put(
+                    TEMPERATURE,
+                    IntStream.range(0, 400)
+                        .mapToObj(i -> "secret,HUT,%d,1.%d".formatted(i, i * i * 7919 % 100_003))
+                        .toArray(String[]::new));
+                damaged.node.compact();
+              }));
       put(TEMPERATURE + ",RELH", "open,A,0,-4,500");
       damaged.remove(lost);
     }
@@ -397,11 +395,10 @@ class FailingStationIT {
                 copy.ok("flag --list"),
                 Files.readString(folder.resolve("package/flags.csv")),
                 get(ops, "/report.html?station=A&month=2024-01").expect(200).text()))
-        .allSatisfy(
-            text ->
-                assertThat(text)
-                    .contains("check offset: compared with")
-                    .doesNotContain("secret", "6.95 Cel"));
+        .allSatisfy(text ->
+            assertThat(text)
+                .contains("check offset: compared with")
+                .doesNotContain("secret", "6.95 Cel"));
   }
 
   @Test

@@ -101,11 +101,10 @@ class FindingsScopeIT {
                 overview(reader(""), "valley"),
                 overview(reader("farmer-token"), "valley"),
                 overview(partner, "valley@lab")))
-        .allSatisfy(
-            text ->
-                assertThat(text)
-                    .contains("DRY", "WARM", "\"unchecked\":0")
-                    .doesNotContain(BY_NEIGHBOURS));
+        .allSatisfy(text ->
+            assertThat(text)
+                .contains("DRY", "WARM", "\"unchecked\":0")
+                .doesNotContain(BY_NEIGHBOURS));
   }
 
   @Test

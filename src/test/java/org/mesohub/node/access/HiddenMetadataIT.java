@@ -23,16 +23,16 @@ import org.mesohub.node.Federation;
 class HiddenMetadataIT {
   private static final String SECURITY =
       """
-   federation: {policies: {secret: private}}
-   metrics: {requireToken: true}
-   security:
-     anonymous: [read]
-     rateLimit: {burst: 10000}
-     tokens:
-       - {principal: ops, token: ops-token, rights: [read, put, delete, curate, admin]}
-       - {principal: feed, token: feed-token, rights: [read], networks: [open]}
-       - {principal: near, token: near-token, rights: [peer]}
-   """;
+      federation: {policies: {secret: private}}
+      metrics: {requireToken: true}
+      security:
+        anonymous: [read]
+        rateLimit: {burst: 10000}
+        tokens:
+          - {principal: ops, token: ops-token, rights: [read, put, delete, curate, admin]}
+          - {principal: feed, token: feed-token, rights: [read], networks: [open]}
+          - {principal: near, token: near-token, rights: [peer]}
+      """;
   private static final String HEADER = "network,station,time,latitude,longitude,TMPF,SOLR,radon\n";
   private static final String HIDDEN = "secret|HIDDEN|radon|shortwave|solar_radiation|SOLR";
   private static final String CALL = "/mesohub.v1.ObservationService/";

@@ -25,15 +25,15 @@ import org.mesohub.node.HttpProbe;
 class NetworkScopeIT {
   private static final String SECURITY =
       """
-   networks: {aliases: {alias: secret, mine: open}}
-   federation: {policies: {alias: private}}
-   security:
-     anonymous: [read]
-     rateLimit: {burst: 10000}
-     tokens:
-       - {principal: ops, token: ops-token, rights: [read, put, delete, admin]}
-       - {principal: feed, token: feed-token, rights: [read, put, delete], networks: [mine]}
-   """;
+      networks: {aliases: {alias: secret, mine: open}}
+      federation: {policies: {alias: private}}
+      security:
+        anonymous: [read]
+        rateLimit: {burst: 10000}
+        tokens:
+          - {principal: ops, token: ops-token, rights: [read, put, delete, admin]}
+          - {principal: feed, token: feed-token, rights: [read, put, delete], networks: [mine]}
+      """;
   private static final String HEADER = "network,station,time,latitude,longitude,TMPF\n";
   private static final String OPEN =
       "open,A,2018-03-01T12:00:00Z,40,-111,50\nopen,A,2018-03-02T12:00:00Z,40,-111,51\nopen,B,2018-03-02T13:00:00Z,41,-111,52\n";
@@ -109,14 +109,13 @@ class NetworkScopeIT {
         "/pages/field"
       })
   void routes_return_only_visible_networks(String path) {
-    compare(
-        client ->
-            client
-                .get(path)
-                .expect(200)
-                .text()
-                .replace(":" + client.port(), "")
-                .replaceAll("\"\\w*(_TIME|commit|cluster)\":[^,}]*", ""));
+    compare(client ->
+        client
+            .get(path)
+            .expect(200)
+            .text()
+            .replace(":" + client.port(), "")
+            .replaceAll("\"\\w*(_TIME|commit|cluster)\":[^,}]*", ""));
   }
 
   @Test
@@ -265,12 +264,12 @@ class NetworkScopeIT {
     try (var both = new Federation(folder, List.of("near", "far"))) {
       String peer =
           """
-   federation: {policies: {club: near}}
-   security:
-     tokens:
-       - {principal: ops, token: ops-token, rights: [read, put]}
-       - {principal: near, token: near-token, rights: [peer], networks: [open, other, club, secret]}
-   """;
+          federation: {policies: {club: near}}
+          security:
+            tokens:
+              - {principal: ops, token: ops-token, rights: [read, put]}
+              - {principal: near, token: near-token, rights: [peer], networks: [open, other, club, secret]}
+          """;
       var far = new Client(both.start("far", peer).port(), "ops-token");
       int port = both.start("near", SECURITY, both.peer("far", "token: near-token")).port();
       List<String> networks = List.of("open", "other", "club", "secret", "withheld");
@@ -281,24 +280,23 @@ class NetworkScopeIT {
                   .map(network -> network + ",A,2018-03-01T12:00:00Z,40,-111,50\n")
                   .collect(Collectors.joining()));
       Map.of("ops-token", 4, "", 2, "feed-token", 2)
-          .forEach(
-              (token, count) -> {
-                var client = new Client(port, token);
-                for (String text :
-                    List.of(
-                        client.ok("get" + DAYS),
-                        client.ok("latest"),
-                        client.ok("stations"),
-                        client.post(CALL + "Days", "{}").text(),
-                        client.get(TABLE + ".csv").text(),
-                        client.get("/v2/stations/metadata").text())) {
-                  assertThat(networks)
-                      .as(token + text)
-                      .filteredOn(text::contains)
-                      .isEqualTo(networks.subList(0, count));
-                }
-                assertThat(client.ok("get --count" + DAYS).strip()).isEqualTo(count.toString());
-              });
+          .forEach((token, count) -> {
+            var client = new Client(port, token);
+            for (String text :
+                List.of(
+                    client.ok("get" + DAYS),
+                    client.ok("latest"),
+                    client.ok("stations"),
+                    client.post(CALL + "Days", "{}").text(),
+                    client.get(TABLE + ".csv").text(),
+                    client.get("/v2/stations/metadata").text())) {
+              assertThat(networks)
+                  .as(token + text)
+                  .filteredOn(text::contains)
+                  .isEqualTo(networks.subList(0, count));
+            }
+            assertThat(client.ok("get --count" + DAYS).strip()).isEqualTo(count.toString());
+          });
 
       var visitor = new Client(port, "");
       new Client(port, "ops-token")

@@ -72,10 +72,8 @@ final class PrivateParts {
   /** The private things whose markers are in a response, and not in its request. */
   static Set<String> in(String response, String request) {
     var found = new TreeSet<>(all());
-    found.removeIf(
-        name ->
-            !MARKERS.get(name).matcher(response).find()
-                || MARKERS.get(name).matcher(request).find());
+    found.removeIf(name ->
+        !MARKERS.get(name).matcher(response).find() || MARKERS.get(name).matcher(request).find());
     return found;
   }
 
@@ -114,7 +112,8 @@ final class PrivateParts {
               {"network": "home", "station": "ROOF", "note": "zqnote"},
               {"network": "home", "station": "ROOF", "maintenance": true, "reason": "zqmast", "fromUs": 1000000, "toUs": 2000000},
               {"network": "home", "station": "ROOF", "dismissal": {"alert": "zqalert"}},
-              {"network": "home", "station": "ROOF", "sensor": {"variable": "indoor_zqden", "model": "zqmodel"}}]}""")
+              {"network": "home", "station": "ROOF", "sensor": {"variable": "indoor_zqden", "model": "zqmodel"}}]}\
+            """)
         .expect(200);
     author.ok("access withhold home soil_temperature");
     var words = new HashMap<String, String>();

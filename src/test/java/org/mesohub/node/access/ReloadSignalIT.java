@@ -28,10 +28,8 @@ class ReloadSignalIT {
   private long reloads(String outcome) throws IOException {
     return Files.readAllLines(folder.resolve("audit.log")).stream()
         .map(JsonObject::new)
-        .filter(
-            line ->
-                line.getString("action").equals("reload")
-                    && line.getString("outcome").equals(outcome))
+        .filter(line ->
+            line.getString("action").equals("reload") && line.getString("outcome").equals(outcome))
         .count();
   }
 

@@ -163,13 +163,10 @@ class RememberedAnswersIT {
   /** Ten days of a daily counter that rises by a step in four hours of every other day. */
   private static String counter(int step) {
     return IntStream.range(0, 240)
-        .mapToObj(
-            i ->
-                "A,2024-07-%02dT%02d:00Z,%d\n"
-                    .formatted(
-                        1 + i / 24,
-                        i % 24,
-                        i / 24 % 2 * step * Math.max(0, Math.min(4, i % 24 - 8))))
+        .mapToObj(i ->
+            "A,2024-07-%02dT%02d:00Z,%d\n"
+                .formatted(
+                    1 + i / 24, i % 24, i / 24 % 2 * step * Math.max(0, Math.min(4, i % 24 - 8))))
         .collect(Collectors.joining("", "station,time,Rain (mm)\n", ""));
   }
 

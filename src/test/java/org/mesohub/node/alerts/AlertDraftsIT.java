@@ -104,9 +104,8 @@ class AlertDraftsIT {
     put("uni,TWICE", AIR, -4, "5 5 5 5 5");
     put("uni,STOPS", AIR, -4, "5 5 5 5 5");
     put("uni,WET", RAIN, -4, "0 0 0 0 0");
-    rules.forEach(
-        (name, rule) ->
-            ops.ok("alerts %s --set %s --webhook %s".formatted(name, rule, hook.url())));
+    rules.forEach((name, rule) ->
+        ops.ok("alerts %s --set %s --webhook %s".formatted(name, rule, hook.url())));
     // Per step: two hours of HOVERS, TWICE and WET, and the changes that they cause.
     String[][] steps = {
       {"-2 0.5", "-3 -1", "20 20", "4"},

@@ -283,19 +283,17 @@ class BadInputIT {
             node.call(
                 ObservationServiceGrpcClient.Query,
                 List.of(QueryRequest.newBuilder().setSelection(selection).build())))
-        .forEach(
-            part -> {
-              if (part.hasHeader()) {
-                var header = PutHeader.newBuilder();
-                part.getHeader()
-                    .getColumnsList()
-                    .forEach(
-                        c -> header.addColumns(Column.newBuilder(c).clearLabel().clearCfName()));
-                batches.add(PutRequest.newBuilder().setHeader(header).build());
-              } else if (part.hasBatch()) {
-                batches.add(PutRequest.newBuilder().setBatch(part.getBatch()).build());
-              }
-            });
+        .forEach(part -> {
+          if (part.hasHeader()) {
+            var header = PutHeader.newBuilder();
+            part.getHeader()
+                .getColumnsList()
+                .forEach(c -> header.addColumns(Column.newBuilder(c).clearLabel().clearCfName()));
+            batches.add(PutRequest.newBuilder().setHeader(header).build());
+          } else if (part.hasBatch()) {
+            batches.add(PutRequest.newBuilder().setBatch(part.getBatch()).build());
+          }
+        });
     PutResponse answer =
         NodeFixture.await(node.call(ObservationServiceGrpcClient.Put, batches)).get(0);
     assertThat(answer.getUnchanged()).isEqualTo(6_000);
@@ -334,15 +332,13 @@ class BadInputIT {
   private static Future<Response> contracting(List<String> messages) {
     List<Request> requests =
         messages.stream()
-            .map(
-                text ->
-                    Request.newBuilder()
-                        .setPutRequest(
-                            org.mesohub.proto.contract.PutRequest.newBuilder()
-                                .setDatFragment(
-                                    DatFragment.newBuilder()
-                                        .setData(ByteString.copyFromUtf8(text))))
-                        .build())
+            .map(text ->
+                Request.newBuilder()
+                    .setPutRequest(
+                        org.mesohub.proto.contract.PutRequest.newBuilder()
+                            .setDatFragment(
+                                DatFragment.newBuilder().setData(ByteString.copyFromUtf8(text))))
+                    .build())
             .toList();
     return node.call(CommunicationServiceGrpcClient.putHandler, requests).map(all -> all.get(0));
   }

@@ -175,9 +175,8 @@ class DayRulesIT {
   static Stream<Arguments> days() {
     return IntStream.range(0, ZONES.size())
         .boxed()
-        .flatMap(
-            zone ->
-                IntStream.of(1, 2).mapToObj(day -> Arguments.of("z" + zone, FIRST.plusDays(day))));
+        .flatMap(zone ->
+            IntStream.of(1, 2).mapToObj(day -> Arguments.of("z" + zone, FIRST.plusDays(day))));
   }
 
   @ParameterizedTest
@@ -204,14 +203,12 @@ class DayRulesIT {
     Map<String, List<String>> adjusted = summary(network);
     cli.ok("adjust " + withdraw);
 
-    before.forEach(
-        (day, values) ->
-            assertThat(Double.valueOf(adjusted.get(day).get(4)))
-                .as(day)
-                .isEqualTo(
-                    Double.valueOf(
-                        Double.parseDouble(values.get(4))
-                            * (day.endsWith(date.toString()) ? 2 : 1))));
+    before.forEach((day, values) ->
+        assertThat(Double.valueOf(adjusted.get(day).get(4)))
+            .as(day)
+            .isEqualTo(
+                Double.valueOf(
+                    Double.parseDouble(values.get(4)) * (day.endsWith(date.toString()) ? 2 : 1))));
   }
 
   @Test

@@ -245,9 +245,8 @@ class GaugesIT {
   void the_interfaces_agree_with_true_rain(TrueRain.Kind kind) {
     var rain = new TrueRain(kind, 1, false);
     var text = new StringBuilder("station,time," + kind.label + "\n");
-    rain.reports.forEach(
-        (minute, tenths) ->
-            text.append(kind + "," + TrueRain.time(minute) + "," + tenths / 10.0 + "\n"));
+    rain.reports.forEach((minute, tenths) ->
+        text.append(kind + "," + TrueRain.time(minute) + "," + tenths / 10.0 + "\n"));
     cli.ok("put - --network=true", text.toString());
     cli.ok("station set %s --time-zone=UTC".formatted(kind));
     if (!kind.declaration.isEmpty()) {

@@ -149,20 +149,19 @@ class ObjectIT {
     byte[] bytes = noise(5, 18 * MIB);
     objects.putPart("a", "t", bytes, 18 * MIB, 16L * MIB);
     byte[] other = noise(6, 18 * MIB);
-    assertThatThrownBy(
-            () ->
-                NodeFixture.eventually(
-                    "a commit",
-                    () -> {
-                      try {
-                        return objects.put("a", "t", other);
-                      } catch (NodeFixture.Refused e) {
-                        if (e.getMessage().contains("tree hash")) {
-                          throw new IllegalStateException(e.getMessage());
-                        }
-                        throw e;
-                      }
-                    }))
+    assertThatThrownBy(() ->
+            NodeFixture.eventually(
+                "a commit",
+                () -> {
+                  try {
+                    return objects.put("a", "t", other);
+                  } catch (NodeFixture.Refused e) {
+                    if (e.getMessage().contains("tree hash")) {
+                      throw new IllegalStateException(e.getMessage());
+                    }
+                    throw e;
+                  }
+                }))
         .hasMessageContaining("nothing was stored");
     assertThat(objects.put("a", "t", other).getUnchanged()).isFalse();
     assertThat(objects.get("a", 0, 0)).isEqualTo(other);

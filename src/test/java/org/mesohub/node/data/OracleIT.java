@@ -141,12 +141,11 @@ class OracleIT {
     }
     DeleteResponse answer = node.delete(DeleteRequest.newBuilder().setSelection(selection).build());
     long gone =
-        world.delete(
-            key ->
-                key.time() >= from
-                    && key.time() < to
-                    && key.network().equals(network)
-                    && (!one || key.station().equals(station)));
+        world.delete(key ->
+            key.time() >= from
+                && key.time() < to
+                && key.network().equals(network)
+                && (!one || key.station().equals(station)));
     assertThat(answer.getDeleted()).as(at).isEqualTo(gone);
     world.committed(answer.getCommit());
   }
@@ -165,10 +164,9 @@ class OracleIT {
       String exact = "S" + random.nextInt(9);
       selection.addStations(plain).addStations("65/" + exact);
       which =
-          which.and(
-              row ->
-                  row.key().station().equals(plain)
-                      || (row.key().network().equals("65") && row.key().station().equals(exact)));
+          which.and(row ->
+              row.key().station().equals(plain)
+                  || (row.key().network().equals("65") && row.key().station().equals(exact)));
     }
     if (random.nextInt(3) == 0) {
       selection.addNetworks("1");

@@ -159,15 +159,14 @@ class PutIT {
             "half a gzip file", Arrays.copyOf(gzip, gzip.length / 2),
             "noise", binary,
             "another table", "a;b;c\n1;2;3\n".getBytes(StandardCharsets.US_ASCII));
-    inputs.forEach(
-        (name, bad) -> {
-          assertThatThrownBy(() -> node.put(bad))
-              .as(name)
-              .isInstanceOfSatisfying(
-                  NodeFixture.Refused.class,
-                  e -> assertThat(e.status).isEqualTo(GrpcStatus.INVALID_ARGUMENT));
-          assertThat(rows()).as(name).isZero();
-        });
+    inputs.forEach((name, bad) -> {
+      assertThatThrownBy(() -> node.put(bad))
+          .as(name)
+          .isInstanceOfSatisfying(
+              NodeFixture.Refused.class,
+              e -> assertThat(e.status).isEqualTo(GrpcStatus.INVALID_ARGUMENT));
+      assertThat(rows()).as(name).isZero();
+    });
     byte[] wide = new String(good, StandardCharsets.US_ASCII).getBytes(StandardCharsets.UTF_16);
     assertThat(node.put(wide).getStored()).isEqualTo(2_000);
     assertThat(node.put(good).getUnchanged()).isEqualTo(2_000);

@@ -231,12 +231,11 @@ class PutPreviewIT {
   private static List<String> rows(Preview preview) {
     assertThat(preview.getRefusal()).isEmpty();
     return preview.getRowsList().stream()
-        .map(
-            row ->
-                IntStream.range(0, row.getCellsCount())
-                    .filter(i -> !row.getCells(i).isEmpty())
-                    .mapToObj(i -> " " + name(preview.getColumns(i)) + "=" + row.getCells(i))
-                    .collect(Collectors.joining("", row.getStation() + " " + row.getTime(), "")))
+        .map(row ->
+            IntStream.range(0, row.getCellsCount())
+                .filter(i -> !row.getCells(i).isEmpty())
+                .mapToObj(i -> " " + name(preview.getColumns(i)) + "=" + row.getCells(i))
+                .collect(Collectors.joining("", row.getStation() + " " + row.getTime(), "")))
         .toList();
   }
 

@@ -73,11 +73,10 @@ public class RealFileIT {
       List<String> rows = node.rows(QueryRequest.getDefaultInstance());
       assertThat(rows).isEqualTo(world.rows(0, row -> true));
       assertThat(rows)
-          .anyMatch(
-              row ->
-                  row.contains("/KFSD@1521238200000000{")
-                      && row.contains("RELH=86.37")
-                      && row.contains("WTHR=200241.00"));
+          .anyMatch(row ->
+              row.contains("/KFSD@1521238200000000{")
+                  && row.contains("RELH=86.37")
+                  && row.contains("WTHR=200241.00"));
 
       long bytes = chunkBytes(node);
       List<String> shuffled = new ArrayList<>(records);

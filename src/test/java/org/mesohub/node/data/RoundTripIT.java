@@ -149,10 +149,8 @@ class RoundTripIT {
               List.of(
                   export(node, "get --raw -f ndjson"),
                   new String(post(node, "Query", "{\"raw\":true}"), UTF_8)))
-          .allSatisfy(
-              raw ->
-                  assertThat(raw)
-                      .contains("\"TMPF\":null", "\"RELH\":null", "\"battery[V]\":null"));
+          .allSatisfy(raw ->
+              assertThat(raw).contains("\"TMPF\":null", "\"RELH\":null", "\"battery[V]\":null"));
     }
   }
 

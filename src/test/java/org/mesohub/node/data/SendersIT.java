@@ -221,12 +221,11 @@ class SendersIT {
               .collect(Collectors.joining("&"));
       assertThat(ecowitt("REAL", form)).endsWith("OK");
       assertThat(rows("home/REAL"))
-          .anySatisfy(
-              row ->
-                  assertThat(row)
-                      .contains(
-                          "TMPF=" + payload.getString("tempf"),
-                          "surface_air_pressure[[in_i'Hg]]=" + payload.getString("baromabsin")));
+          .anySatisfy(row ->
+              assertThat(row)
+                  .contains(
+                      "TMPF=" + payload.getString("tempf"),
+                      "surface_air_pressure[[in_i'Hg]]=" + payload.getString("baromabsin")));
     }
   }
 

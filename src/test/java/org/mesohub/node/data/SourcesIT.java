@@ -121,10 +121,9 @@ class SourcesIT {
   private NodeFixture cluster(String name, int port, Map<String, Integer> peers) {
     List<NodeConfig.Peer> known =
         peers.entrySet().stream()
-            .map(
-                peer ->
-                    TestPeers.of(
-                        peer.getKey(), List.of(new HostPort("127.0.0.1", peer.getValue())), null))
+            .map(peer ->
+                TestPeers.of(
+                    peer.getKey(), List.of(new HostPort("127.0.0.1", peer.getValue())), null))
             .toList();
     return new NodeFixture(
         NodeFixture.config(

@@ -97,15 +97,14 @@ class StationEditsIT {
         .containsOnly(done.getEdits(0).getStamp());
     assertThat(calls.periods("K"))
         .isEqualTo(calls.periods("kinds/L"))
-        .map(
-            at ->
-                List.of(
-                        at.getFields().getName(),
-                        at.getFields().getLatitude(),
-                        at.getFields().getState(),
-                        at.getFields().getIdentifiersMap(),
-                        at.getSensorsCount())
-                    .toString())
+        .map(at ->
+            List.of(
+                    at.getFields().getName(),
+                    at.getFields().getLatitude(),
+                    at.getFields().getState(),
+                    at.getFields().getIdentifiersMap(),
+                    at.getSensorsCount())
+                .toString())
         .containsExactly("[Old roof, 40.50, UT, {wmo=1}, 0]", "[Old roof, 41, , {wmo=1}, 1]");
     ShowResponse.Entry shown = calls.show("stations: 'K'").get(0);
     assertThat(shown.getHistory().getFormerIdsList()).containsExactly("K");
@@ -201,10 +200,9 @@ class StationEditsIT {
   void a_misspelt_variable_is_found_in_a_long_request_too() {
     String[] flags =
         IntStream.range(0, 40)
-            .mapToObj(
-                i ->
-                    "station: 'R' reason: 'r' from_us: %d flag {variable: 'mien' grade: BAD}"
-                        .formatted(i))
+            .mapToObj(i ->
+                "station: 'R' reason: 'r' from_us: %d flag {variable: 'mien' grade: BAD}"
+                    .formatted(i))
             .toArray(String[]::new);
     assertRefused(GrpcStatus.INVALID_ARGUMENT, "mien", () -> calls.edit(flags));
   }
@@ -370,9 +368,7 @@ class StationEditsIT {
             "either checks and variables",
             "dismissal {checks: 'spoke' variables: 'wind_speed'}",
             "unknown check")
-        .forEach(
-            (edit, cause) ->
-                assertRefused(
-                    GrpcStatus.INVALID_ARGUMENT, cause, () -> calls.edit(station + edit)));
+        .forEach((edit, cause) ->
+            assertRefused(GrpcStatus.INVALID_ARGUMENT, cause, () -> calls.edit(station + edit)));
   }
 }

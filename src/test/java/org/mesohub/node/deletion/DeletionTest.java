@@ -31,10 +31,9 @@ class DeletionTest {
   void who_is_cut_off_tells_nobody_that_there_is_nothing() {
     try (var world = new IngestWorld()) {
       var deletion = new Deletion(world.catalogue, world.engine, world.pins, null);
-      world.meanwhile(
-          () -> {
-            throw new LogException(LogException.Reason.INDETERMINATE, "no answer", null);
-          });
+      world.meanwhile(() -> {
+        throw new LogException(LogException.Reason.INDETERMINATE, "no answer", null);
+      });
       assertThatThrownBy(() -> deletion.beside(NETWORK, null, false))
           .isInstanceOf(LogException.class);
     }

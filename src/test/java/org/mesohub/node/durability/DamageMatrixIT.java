@@ -73,10 +73,8 @@ class DamageMatrixIT {
       cases.removeIf(one -> !one.toString().contains(System.getProperty("damage.only", "")));
       Collections.shuffle(cases, new Random(SEED));
       cases.stream()
-          .filter(
-              one ->
-                  cases.indexOf(one) < count
-                      || Stream.of(always).anyMatch(one.toString()::contains))
+          .filter(one ->
+              cases.indexOf(one) < count || Stream.of(always).anyMatch(one.toString()::contains))
           .forEach(one -> results.put(one, threads.submit(() -> matrix.run(one))));
       check(results);
     } finally {

@@ -83,29 +83,25 @@ class KillIT {
       all.add(new Row(new Key("1", station, TEN_OCLOCK + i * 60_000_000L), Map.of("TMPF", value)));
     }
     return node.putting(OracleWorld.file(List.of("TMPF"), all), 0, false)
-        .map(
-            answer -> {
-              synchronized (acknowledged) {
-                acknowledged.put(station, rows);
-              }
-              return answer;
-            });
+        .map(answer -> {
+          synchronized (acknowledged) {
+            acknowledged.put(station, rows);
+          }
+          return answer;
+        });
   }
 
   private void check(long seed) {
     try (var node = new NodeFixture(folder)) {
-      sent.forEach(
-          (station, rows) -> {
-            var selection = Selection.newBuilder().addStations(station);
-            long stored = node.count(QueryRequest.newBuilder().setSelection(selection));
-            if (acknowledged.containsKey(station)) {
-              assertThat(stored)
-                  .as("seed %d, acknowledged %s", seed, station)
-                  .isEqualTo((long) rows);
-            } else {
-              assertThat(stored).as("seed %d, %s", seed, station).isIn(0L, (long) rows);
-            }
-          });
+      sent.forEach((station, rows) -> {
+        var selection = Selection.newBuilder().addStations(station);
+        long stored = node.count(QueryRequest.newBuilder().setSelection(selection));
+        if (acknowledged.containsKey(station)) {
+          assertThat(stored).as("seed %d, acknowledged %s", seed, station).isEqualTo((long) rows);
+        } else {
+          assertThat(stored).as("seed %d, %s", seed, station).isIn(0L, (long) rows);
+        }
+      });
       assertThat(node.rows(QueryRequest.getDefaultInstance()))
           .as("seed %d", seed)
           .hasSize((int) node.count(QueryRequest.newBuilder()));

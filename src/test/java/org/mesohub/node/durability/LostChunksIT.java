@@ -53,10 +53,8 @@ class LostChunksIT {
           + "wims_id;\n"
           + "A1,,Chris Crusta Airport,LA,US,29.97578,-92.08422,4.9,1,NWS/FAA,ACTIVE,2,NWS,,,,,;\n"
           + IntStream.range(0, 400)
-              .mapToObj(
-                  i ->
-                      "B%d,,Field %1$d,LA,US,30.1,-92.1,5,1,NWS/FAA,ACTIVE,2,NWS,,,,,;\n"
-                          .formatted(i))
+              .mapToObj(i ->
+                  "B%d,,Field %1$d,LA,US,30.1,-92.1,5,1,NWS/FAA,ACTIVE,2,NWS,,,,,;\n".formatted(i))
               .collect(Collectors.joining());
 
   enum Fault {
@@ -200,11 +198,8 @@ class LostChunksIT {
                 .page("/v2/stations/timeseries?network=1&start=201803180000&end=201803182300")
                 .replaceAll("_TIME\":\"[^\"]*ms", ""),
             at.node.page("/pages/series?station=1/A1&hours=12&to=2018-03-18T12:00Z"));
-    answers.forEach(
-        answer ->
-            assertThat(answer)
-                .containsAnyOf("A1", "[1521331200,")
-                .doesNotContainIgnoringCase("error"));
+    answers.forEach(answer ->
+        assertThat(answer).containsAnyOf("A1", "[1521331200,").doesNotContainIgnoringCase("error"));
     assertThat(at.cli("days").expect(0).out()).contains(LOST_DAY);
     return answers;
   }
@@ -419,12 +414,11 @@ class LostChunksIT {
   void compaction_and_garbage_collection_raise_no_false_alarm() throws Exception {
     try (var at = start("a")) {
       var churn =
-          CompletableFuture.runAsync(
-              () -> {
-                for (int seed = 0; seed < 10; seed++) {
-                  at.putStored(file("1", "A", seed % 2, ROWS, seed));
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            for (int seed = 0; seed < 10; seed++) {
+              at.putStored(file("1", "A", seed % 2, ROWS, seed));
+            }
+          });
       var check =
           RepairRequest.newBuilder().setCheck(RepairCheck.newBuilder().setReadAll(true)).build();
       do {
@@ -491,14 +485,13 @@ class LostChunksIT {
     List<Member> members = NodeFixture.three();
     List<DamageableNode> all =
         members.stream()
-            .map(
-                m ->
-                    CompletableFuture.supplyAsync(
-                        () ->
-                            new DamageableNode(
-                                NodeFixture.config(
-                                    folder.resolve(m.id()), new Members(m.id(), members))),
-                        work -> new Thread(work).start()))
+            .map(m ->
+                CompletableFuture.supplyAsync(
+                    () ->
+                        new DamageableNode(
+                            NodeFixture.config(
+                                folder.resolve(m.id()), new Members(m.id(), members))),
+                    work -> new Thread(work).start()))
             .toList()
             .stream()
             .map(CompletableFuture::join)

@@ -56,16 +56,15 @@ class LostQuorumIT {
   private Path config(int n) {
     String listed =
         members.stream()
-            .map(
-                m ->
-                    "    - {id: %s, number: %d, host: 127.0.0.1, discoveryPort: %d, busPort: %d, internalPort: %d, public: \"%s\"}\n"
-                        .formatted(
-                            m.id(),
-                            m.number(),
-                            m.discoveryPort(),
-                            m.busPort(),
-                            m.internalPort(),
-                            m.publicAddress()))
+            .map(m ->
+                "    - {id: %s, number: %d, host: 127.0.0.1, discoveryPort: %d, busPort: %d, internalPort: %d, public: \"%s\"}\n"
+                    .formatted(
+                        m.id(),
+                        m.number(),
+                        m.discoveryPort(),
+                        m.busPort(),
+                        m.internalPort(),
+                        m.publicAddress()))
             .collect(Collectors.joining());
     try {
       return Files.writeString(

@@ -169,9 +169,8 @@ class StoreMoveIT {
     List<Member> members = NodeFixture.three();
     List<NodeConfig> configs =
         members.stream()
-            .map(
-                self ->
-                    NodeFixture.config(folder.resolve(self.id()), new Members(self.id(), members)))
+            .map(self ->
+                NodeFixture.config(folder.resolve(self.id()), new Members(self.id(), members)))
             .toList();
     List<NodeFixture> nodes =
         NodeFixture.startAll(members, self -> new NodeFixture(configs.get(members.indexOf(self))));

@@ -168,11 +168,10 @@ class AskedClusterIT {
     awaitRows(asker, query(Scope.SCOPE_AUTO), all);
     var over = new AtomicBoolean();
     var stopping =
-        new Thread(
-            () -> {
-              leader.interrupt();
-              over.set(true);
-            });
+        new Thread(() -> {
+          leader.interrupt();
+          over.set(true);
+        });
     stopping.start();
     int after = 0;
     while (after < 20) {

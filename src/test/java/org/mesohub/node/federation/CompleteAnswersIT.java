@@ -263,7 +263,8 @@ class CompleteAnswersIT {
     String request =
         """
         {"variables":["Battery"],
-         "selection":{"where":[{"variable":"Battery","op":"LT","values":["11.8"]}]}}""";
+         "selection":{"where":[{"variable":"Battery","op":"LT","values":["11.8"]}]}}\
+        """;
 
     assertThat(http.send(http.json("Latest", request)).expect(200).text())
         .contains("2018-03-01")

@@ -182,14 +182,13 @@ class DatedIdsIT {
     edit("TYPO", "rename: 'NEW'");
 
     assertThat(calls.periods(network + "/NEW"))
-        .extracting(
-            one ->
-                "%d %s %s %s"
-                    .formatted(
-                        one.getFromUs(),
-                        one.getFields().getName(),
-                        one.getFields().getElevationM(),
-                        one.getFields().getStatus()))
+        .extracting(one ->
+            "%d %s %s %s"
+                .formatted(
+                    one.getFromUs(),
+                    one.getFields().getName(),
+                    one.getFields().getElevationM(),
+                    one.getFields().getStatus()))
         .containsExactly("0 Roof 400 ", micros(2) + " Roof 400 INACTIVE", micros(5) + " Roof 900 ");
   }
 
@@ -252,10 +251,9 @@ class DatedIdsIT {
     assertReads("ROOF", "ROOF=20 ROOF=30");
     assertCopyReads("ROOF", "ROOF=20 ROOF=30");
     assertThat(calls.stations("networks: ['" + network + "']"))
-        .extracting(
-            one ->
-                List.of(one.getStation().getId(), one.getName(), one.getFirstUs(), one.getLastUs())
-                    .toString())
+        .extracting(one ->
+            List.of(one.getStation().getId(), one.getName(), one.getFirstUs(), one.getLastUs())
+                .toString())
         .containsExactly(
             List.of("ROOF", "", micros(1), micros(99)).toString(),
             List.of("ROOF_OLD", "Old roof", micros(0), micros(2)).toString());

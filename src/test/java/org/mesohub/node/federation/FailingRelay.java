@@ -67,21 +67,19 @@ final class FailingRelay implements AutoCloseable {
     request.pause();
     onward
         .request(request.method(), target, "127.0.0.1", request.uri())
-        .compose(
-            call -> {
-              call.headers().setAll(request.headers());
-              response.closeHandler(closed -> call.reset());
-              return call.send(request);
-            })
+        .compose(call -> {
+          call.headers().setAll(request.headers());
+          response.closeHandler(closed -> call.reset());
+          return call.send(request);
+        })
         .onComplete(
             answer -> {
               response.headers().setAll(answer.headers());
               answer.handler(response::write).exceptionHandler(reset -> response.reset());
-              answer.endHandler(
-                  end -> {
-                    response.trailers().setAll(answer.trailers());
-                    response.end();
-                  });
+              answer.endHandler(end -> {
+                response.trailers().setAll(answer.trailers());
+                response.end();
+              });
             },
             failure -> response.reset());
   }

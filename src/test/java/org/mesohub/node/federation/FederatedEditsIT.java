@@ -159,12 +159,11 @@ class FederatedEditsIT {
     assertThat(rows("b", query("shared/IS"))).containsExactly("IS{RELH=50}", "IS{RELH=60}");
     assertThat(calls("b").stations("networks: 'shared'"))
         .singleElement()
-        .satisfies(
-            station -> {
-              assertThat(station.getStation().getId()).isEqualTo("IS");
-              assertThat(station.getRows()).isEqualTo(2);
-              assertThat(station.getHistory().getFormerIdsList()).containsExactly("WAS");
-            });
+        .satisfies(station -> {
+          assertThat(station.getStation().getId()).isEqualTo("IS");
+          assertThat(station.getRows()).isEqualTo(2);
+          assertThat(station.getHistory().getFormerIdsList()).containsExactly("WAS");
+        });
   }
 
   @Test

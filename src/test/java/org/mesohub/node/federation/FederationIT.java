@@ -95,12 +95,9 @@ public class FederationIT {
       List<NodeConfig.Peer> peers =
           Stream.of(names)
               .skip(1)
-              .map(
-                  peer ->
-                      TestPeers.of(
-                          peer,
-                          List.of(new HostPort("127.0.0.1", portOf.getOrDefault(peer, 1))),
-                          null))
+              .map(peer ->
+                  TestPeers.of(
+                      peer, List.of(new HostPort("127.0.0.1", portOf.getOrDefault(peer, 1))), null))
               .toList();
       clusters.put(
           names[0],
@@ -558,15 +555,14 @@ public class FederationIT {
                 List.of(StationsRequest.newBuilder().setScope(scope).build())))
         .stream()
         .flatMap(some -> some.getStationsList().stream())
-        .map(
-            s ->
-                "%s/%s %d..%d %d"
-                    .formatted(
-                        s.getStation().getNetwork(),
-                        s.getStation().getId(),
-                        (s.getFirstUs() - MONDAY) / DAY,
-                        (s.getLastUs() - MONDAY) / DAY,
-                        s.getRows()))
+        .map(s ->
+            "%s/%s %d..%d %d"
+                .formatted(
+                    s.getStation().getNetwork(),
+                    s.getStation().getId(),
+                    (s.getFirstUs() - MONDAY) / DAY,
+                    (s.getLastUs() - MONDAY) / DAY,
+                    s.getRows()))
         .toList();
   }
 
@@ -577,13 +573,12 @@ public class FederationIT {
                 List.of(DaysRequest.newBuilder().setScope(scope).build())))
         .stream()
         .flatMap(some -> some.getDaysList().stream())
-        .map(
-            d ->
-                "%d %s %d"
-                    .formatted(
-                        LocalDate.parse(d.getDay()).toEpochDay() - MONDAY / DAY,
-                        d.getNetworksList(),
-                        d.getRows()))
+        .map(d ->
+            "%d %s %d"
+                .formatted(
+                    LocalDate.parse(d.getDay()).toEpochDay() - MONDAY / DAY,
+                    d.getNetworksList(),
+                    d.getRows()))
         .toList();
   }
 
@@ -632,12 +627,11 @@ public class FederationIT {
     assertThat(answer.stream().mapToInt(part -> part.getBatch().getRows()).sum()).isEqualTo(1);
     assertThat(answer.get(answer.size() - 1).getEnd().getPeersList())
         .singleElement()
-        .satisfies(
-            peer -> {
-              assertThat(peer.getCluster()).isEqualTo("b");
-              assertThat(peer.getState()).isEqualTo(PeerOutcome.State.NOT_ASKED);
-              assertThat(peer.getEndpointsList()).containsExactly("127.0.0.1:" + at("b").port());
-            });
+        .satisfies(peer -> {
+          assertThat(peer.getCluster()).isEqualTo("b");
+          assertThat(peer.getState()).isEqualTo(PeerOutcome.State.NOT_ASKED);
+          assertThat(peer.getEndpointsList()).containsExactly("127.0.0.1:" + at("b").port());
+        });
   }
 
   @Test
@@ -665,10 +659,8 @@ public class FederationIT {
         () -> {
           assertThat(notices(at("here")))
               .anyMatch(text -> text.startsWith("network 8 is claimed by here and there"))
-              .anyMatch(
-                  text ->
-                      text.startsWith(
-                          "the clock of there differs from this node's by more than 10 s"))
+              .anyMatch(text ->
+                  text.startsWith("the clock of there differs from this node's by more than 10 s"))
               .hasSize(2);
           assertThat(status(at("here"), "there").getClockAheadMs()).isBetween(50_000L, 70_000L);
           assertThat(status(at("here"), "self").getTrouble()).contains("is this cluster itself");
@@ -689,11 +681,10 @@ public class FederationIT {
         "two of one name",
         () -> {
           assertThat(notices(at("here")))
-              .anyMatch(
-                  text ->
-                      text.startsWith(
-                          "2 clusters are named there: at 127.0.0.1:%d, behind hub"
-                              .formatted(ports.get(1))));
+              .anyMatch(text ->
+                  text.startsWith(
+                      "2 clusters are named there: at 127.0.0.1:%d, behind hub"
+                          .formatted(ports.get(1))));
           return 0;
         });
   }

@@ -184,9 +184,8 @@ class FederationSimulationIT {
       for (String named : List.copyOf(keys.getStationsList())) {
         keys.addAllStations(
             Stream.of("S", "R")
-                .flatMap(
-                    prefix ->
-                        Stream.of(0, 1).map(number -> prefix + named.substring(1, 3) + number))
+                .flatMap(prefix ->
+                    Stream.of(0, 1).map(number -> prefix + named.substring(1, 3) + number))
                 .filter(id -> oracle.edits().current(id).equals(oracle.edits().current(named)))
                 .toList());
       }
@@ -274,15 +273,14 @@ class FederationSimulationIT {
     serial++;
     List<Row> rows =
         keys.stream()
-            .map(
-                key ->
-                    new Row(
-                        key,
-                        labels.stream()
-                            .collect(
-                                Collectors.toMap(
-                                    label -> label,
-                                    label -> "%d.%02d".formatted(1 + random.nextInt(80), serial)))))
+            .map(key ->
+                new Row(
+                    key,
+                    labels.stream()
+                        .collect(
+                            Collectors.toMap(
+                                label -> label,
+                                label -> "%d.%02d".formatted(1 + random.nextInt(80), serial)))))
             // A dated record can replace a row's coordinates, which only ModelIT models.
             .filter(row -> !(labels.contains("SLAT") && row.key().station().endsWith("2")))
             .toList();

@@ -385,17 +385,15 @@ class HostilePeersIT {
         NodeFixture.await(
             request
                 .response()
-                .compose(
-                    response -> {
-                      response.handler(parts::add);
-                      return response
-                          .end()
-                          .map(
-                              end -> {
-                                toldInTrailer = response.trailers().get("mesohub-peers");
-                                return response.status();
-                              });
-                    })
+                .compose(response -> {
+                  response.handler(parts::add);
+                  return response
+                      .end()
+                      .map(end -> {
+                        toldInTrailer = response.trailers().get("mesohub-peers");
+                        return response.status();
+                      });
+                })
                 .otherwise(late -> ((InvalidStatusException) late).actualStatus()));
     assertThat(status).isEqualTo(GrpcStatus.OK);
     return parts;

@@ -169,13 +169,10 @@ class InvitationsIT {
     client.reconnect(0);
     assertThatThrownBy(() -> calls.begin(FederationServiceGrpcClient.RemovePeer, removal).await())
         .hasMessageContaining("lacks the right");
-    assertThatThrownBy(
-            () ->
-                calls
-                    .begin(
-                        SettingsServiceGrpcClient.InvitePeer,
-                        InvitePeerRequest.getDefaultInstance())
-                    .await())
+    assertThatThrownBy(() ->
+            calls
+                .begin(SettingsServiceGrpcClient.InvitePeer, InvitePeerRequest.getDefaultInstance())
+                .await())
         .hasMessageContaining("only the calls between clusters");
     client.close();
     run(hub, "peer remove farm");
@@ -432,16 +429,15 @@ class InvitationsIT {
   private static String yaml(String name, Member self, List<Member> members) {
     List<String> items =
         members.stream()
-            .map(
-                one ->
-                    "{id: %s, number: %d, host: 127.0.0.1, discoveryPort: %d, busPort: %d, internalPort: %d, public: '%s'}"
-                        .formatted(
-                            one.id(),
-                            one.number(),
-                            one.discoveryPort(),
-                            one.busPort(),
-                            one.internalPort(),
-                            one.publicAddress()))
+            .map(one ->
+                "{id: %s, number: %d, host: 127.0.0.1, discoveryPort: %d, busPort: %d, internalPort: %d, public: '%s'}"
+                    .formatted(
+                        one.id(),
+                        one.number(),
+                        one.discoveryPort(),
+                        one.busPort(),
+                        one.internalPort(),
+                        one.publicAddress()))
             .toList();
     return "node: {id: %s, number: %d}\ncluster: {id: %s, members: %s}\ntls: {plaintext: true}"
         .formatted(self.id(), self.number(), name, items);
@@ -480,32 +476,29 @@ class InvitationsIT {
     String login = "Basic " + Base64.getEncoder().encodeToString("me:p@ss".getBytes(UTF_8));
     return vertx
         .createHttpServer()
-        .requestHandler(
-            request -> {
-              if (!login.equals(request.getHeader("proxy-authorization"))) {
-                request.response().setStatusCode(407).end();
-                return;
-              }
-              targets.add(request.uri());
-              request.pause();
-              sockets
-                  .connect(HostPort.parse(request.uri()).orElseThrow().port(), "127.0.0.1")
-                  .onFailure(e -> request.response().setStatusCode(502).end())
-                  .onSuccess(
-                      far ->
-                          request
-                              .toNetSocket()
-                              .onSuccess(
-                                  near -> {
-                                    near.handler(
-                                            bytes -> {
-                                              proxiedBytes.addAndGet(bytes.length());
-                                              far.write(bytes);
-                                            })
-                                        .endHandler(end -> far.close());
-                                    far.pipeTo(near);
-                                  }));
-            })
+        .requestHandler(request -> {
+          if (!login.equals(request.getHeader("proxy-authorization"))) {
+            request.response().setStatusCode(407).end();
+            return;
+          }
+          targets.add(request.uri());
+          request.pause();
+          sockets
+              .connect(HostPort.parse(request.uri()).orElseThrow().port(), "127.0.0.1")
+              .onFailure(e -> request.response().setStatusCode(502).end())
+              .onSuccess(far ->
+                  request
+                      .toNetSocket()
+                      .onSuccess(near -> {
+                        near.handler(
+                                bytes -> {
+                                  proxiedBytes.addAndGet(bytes.length());
+                                  far.write(bytes);
+                                })
+                            .endHandler(end -> far.close());
+                        far.pipeTo(near);
+                      }));
+        })
         .listen(0, "127.0.0.1")
         .await()
         .actualPort();
@@ -601,11 +594,10 @@ http { access_log off; %s
     var http = vertx.createHttpClient(new HttpClientOptions().setSsl(true).setTrustAll(true));
     String status =
         http.request(HttpMethod.POST, port, "127.0.0.1", "/mesohub.v1.FederationService/Peers")
-            .compose(
-                request ->
-                    request
-                        .putHeader("content-type", "application/grpc")
-                        .send(Buffer.buffer(new byte[5])))
+            .compose(request ->
+                request
+                    .putHeader("content-type", "application/grpc")
+                    .send(Buffer.buffer(new byte[5])))
             .await()
             .getHeader("grpc-status");
     http.close();

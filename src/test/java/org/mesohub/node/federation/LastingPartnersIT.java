@@ -160,10 +160,9 @@ class LastingPartnersIT {
           files.filter(file -> file.getFileName().toString().startsWith("catalogue-")).toList();
       assertThat(catalogues)
           .hasSize(2)
-          .allSatisfy(
-              file ->
-                  assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
-                      .isEqualTo("rw-------"));
+          .allSatisfy(file ->
+              assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                  .isEqualTo("rw-------"));
     }
     put("PIT", 2, 5.5);
     all.run("lab", "peer share hub valley");

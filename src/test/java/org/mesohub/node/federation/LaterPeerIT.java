@@ -63,26 +63,24 @@ class LaterPeerIT {
     later.callHandler(
         FederationServiceGrpcService.Digests,
         call ->
-            call.handler(
-                ask -> {
-                  long signs =
-                      vertx.setPeriodic(
-                          1,
-                          200,
-                          sign ->
-                              updates(Math.max(oldest, ask.getProtocolMax()))
-                                  .forEach(call.response()::write));
-                  call.errorHandler(gone -> vertx.cancelTimer(signs));
-                  call.exceptionHandler(gone -> vertx.cancelTimer(signs));
-                }));
+            call.handler(ask -> {
+              long signs =
+                  vertx.setPeriodic(
+                      1,
+                      200,
+                      sign ->
+                          updates(Math.max(oldest, ask.getProtocolMax()))
+                              .forEach(call.response()::write));
+              call.errorHandler(gone -> vertx.cancelTimer(signs));
+              call.exceptionHandler(gone -> vertx.cancelTimer(signs));
+            }));
     later.callHandler(
         FederationServiceGrpcService.Query,
         call ->
-            call.handler(
-                (RelayedQuery ask) -> {
-                  answer().forEach(call.response()::write);
-                  call.response().end();
-                }));
+            call.handler((RelayedQuery ask) -> {
+              answer().forEach(call.response()::write);
+              call.response().end();
+            }));
     vertx
         .createHttpServer()
         .requestHandler(later)
@@ -164,9 +162,8 @@ class LaterPeerIT {
             .setProtocolMin(LATEST)
             .setProtocolMax(LATEST)
             .build();
-    assertThatThrownBy(
-            () ->
-                NodeFixture.await(here.call(FederationServiceGrpcClient.Digests, List.of(asking))))
+    assertThatThrownBy(() ->
+            NodeFixture.await(here.call(FederationServiceGrpcClient.Digests, List.of(asking))))
         .hasMessageContaining("supports protocols 5 to 5, not 6 to 6: upgrade the older cluster");
   }
 }

@@ -76,13 +76,12 @@ class LatestAnywhereIT {
   /** Of each station the last row whose value, as it was put last, is below another. */
   private static List<String> expected(Map<Key, String> rows, int value) {
     Map<String, String> latest = new TreeMap<>();
-    rows.forEach(
-        (key, now) -> {
-          if (Double.parseDouble(now) < value) {
-            String station = key.network() + "/" + key.station();
-            latest.put(station, station + "@" + key.time() + "{TMPF=" + now + "}");
-          }
-        });
+    rows.forEach((key, now) -> {
+      if (Double.parseDouble(now) < value) {
+        String station = key.network() + "/" + key.station();
+        latest.put(station, station + "@" + key.time() + "{TMPF=" + now + "}");
+      }
+    });
     return List.copyOf(latest.values());
   }
 

@@ -115,25 +115,23 @@ class ManySpokesIT {
     client
         .request(
             SocketAddress.inetSocketAddress(hub, "127.0.0.1"), FederationServiceGrpcClient.Digests)
-        .compose(
-            request -> {
-              request.end(
-                  DigestsRequest.newBuilder()
-                      .setCluster(name)
-                      .setProtocolMin(FederationApi.PROTOCOL)
-                      .setProtocolMax(FederationApi.PROTOCOL)
-                      .build());
-              return request.response();
-            })
-        .compose(
-            response -> {
-              response.handler((DigestUpdate update) -> told.add(name));
-              Promise<Void> over = Promise.promise();
-              // A reset does not end the stream of messages.
-              response.errorHandler(reset -> over.tryComplete());
-              response.end().onComplete(end -> over.tryComplete());
-              return over.future();
-            })
+        .compose(request -> {
+          request.end(
+              DigestsRequest.newBuilder()
+                  .setCluster(name)
+                  .setProtocolMin(FederationApi.PROTOCOL)
+                  .setProtocolMax(FederationApi.PROTOCOL)
+                  .build());
+          return request.response();
+        })
+        .compose(response -> {
+          response.handler((DigestUpdate update) -> told.add(name));
+          Promise<Void> over = Promise.promise();
+          // A reset does not end the stream of messages.
+          response.errorHandler(reset -> over.tryComplete());
+          response.end().onComplete(end -> over.tryComplete());
+          return over.future();
+        })
         .onComplete(over -> vertx.setTimer(AGAIN_MS, again -> listen(client, name, hub)));
   }
 }

@@ -67,9 +67,8 @@ class OlderPeerIT {
     NodeFixture here = all.node("here");
     var digests =
         DigestsRequest.newBuilder().setCluster("old").setProtocolMin(1).setProtocolMax(4).build();
-    assertThatThrownBy(
-            () ->
-                NodeFixture.await(here.call(FederationServiceGrpcClient.Digests, List.of(digests))))
+    assertThatThrownBy(() ->
+            NodeFixture.await(here.call(FederationServiceGrpcClient.Digests, List.of(digests))))
         .hasMessageContaining("not 1 to 4: install release 0.5.0 at old first");
     var pull = GiveRequest.newBuilder().setCluster("old").build();
     assertThatThrownBy(

@@ -176,15 +176,11 @@ class OneAnswerIT {
     var keys = new TreeSet<>(expected.keySet());
     keys.addAll(actual.keySet());
     return keys.stream()
-        .filter(
-            key ->
-                !agree(
-                    actual.getOrDefault(key, Double.NaN), expected.getOrDefault(key, Double.NaN)))
+        .filter(key ->
+            !agree(actual.getOrDefault(key, Double.NaN), expected.getOrDefault(key, Double.NaN)))
         .limit(3)
-        .map(
-            key ->
-                "%s: %s is %s, expected %s"
-                    .formatted(name, key, actual.get(key), expected.get(key)))
+        .map(key ->
+            "%s: %s is %s, expected %s".formatted(name, key, actual.get(key), expected.get(key)))
         .toList();
   }
 

@@ -155,14 +155,13 @@ class OnePositionIT {
                     + ",5"))
         .getJsonArray("STATION", new JsonArray()).stream()
             .map(JsonObject.class::cast)
-            .map(
-                one ->
-                    "%s %s %.0f %d"
-                        .formatted(
-                            one.getString("STID"),
-                            one.getString("LATITUDE"),
-                            Double.valueOf(one.getString("ELEVATION")),
-                            one.getJsonObject("OBSERVATIONS").getJsonArray("date_time").size()))
+            .map(one ->
+                "%s %s %.0f %d"
+                    .formatted(
+                        one.getString("STID"),
+                        one.getString("LATITUDE"),
+                        Double.valueOf(one.getString("ELEVATION")),
+                        one.getJsonObject("OBSERVATIONS").getJsonArray("date_time").size()))
             .toList();
   }
 

@@ -199,11 +199,10 @@ class OneSelectionIT {
       assertThat(output.code())
           .as(what)
           .isEqualTo(selection.isIncomplete() ? ExitCode.PARTIAL : ExitCode.OK);
-      WORDS.forEach(
-          (code, words) ->
-              assertThat(output.err().lines().filter(line -> line.contains(words)))
-                  .as(what)
-                  .hasSize(selection.notices.equals(code) ? 1 : 0));
+      WORDS.forEach((code, words) ->
+          assertThat(output.err().lines().filter(line -> line.contains(words)))
+              .as(what)
+              .hasSize(selection.notices.equals(code) ? 1 : 0));
       if (withValues.contains(command)) {
         assertThat(stationsWithValues(output.out()))
             .as(what)

@@ -156,11 +156,9 @@ class OutageIT {
   }
 
   private static void assertServed(String at, String network, String station) {
-    SoftAssertions.assertSoftly(
-        softly ->
-            requests(network, station)
-                .forEach(
-                    path -> softly.assertThat(get(at, path)).as(at + path).startsWith("200 [] ")));
+    SoftAssertions.assertSoftly(softly ->
+        requests(network, station)
+            .forEach(path -> softly.assertThat(get(at, path)).as(at + path).startsWith("200 [] ")));
     assertThat(all.run(at, "get -s " + station)).contains("11.5");
   }
 
@@ -181,11 +179,10 @@ class OutageIT {
     "farm,unknown,NOPE"
   })
   void what_the_peer_may_hold_is_unavailable(String at, String network, String station) {
-    SoftAssertions.assertSoftly(
-        softly ->
-            requests(network, station)
-                .forEach(
-                    path -> softly.assertThat(get(at, path)).as(at + path).startsWith("503 [lab")));
+    SoftAssertions.assertSoftly(softly ->
+        requests(network, station)
+            .forEach(
+                path -> softly.assertThat(get(at, path)).as(at + path).startsWith("503 [lab")));
   }
 
   @Test

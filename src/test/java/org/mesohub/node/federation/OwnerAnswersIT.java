@@ -237,10 +237,9 @@ class OwnerAnswersIT {
     return get(at, "/metrics")
         .text()
         .lines()
-        .filter(
-            line ->
-                line.startsWith("mesohub_grpc_calls_seconds_count")
-                    && line.contains("FederationService/Query"))
+        .filter(line ->
+            line.startsWith("mesohub_grpc_calls_seconds_count")
+                && line.contains("FederationService/Query"))
         .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
         .sum();
   }
@@ -530,13 +529,12 @@ class OwnerAnswersIT {
     for (String named : List.of("VALD", "demo/VALD", "demo@lab/VALD")) {
       assertThat(new StationCalls(all.node("farm")).show("stations: '%s'".formatted(named)))
           .singleElement()
-          .satisfies(
-              entry -> {
-                assertThat(entry.getNetwork()).isEqualTo("demo@lab");
-                assertThat(entry.getHistory().getPeriodsList())
-                    .isNotEmpty()
-                    .isEqualTo(atLab.get(0).getHistory().getPeriodsList());
-              });
+          .satisfies(entry -> {
+            assertThat(entry.getNetwork()).isEqualTo("demo@lab");
+            assertThat(entry.getHistory().getPeriodsList())
+                .isNotEmpty()
+                .isEqualTo(atLab.get(0).getHistory().getPeriodsList());
+          });
     }
     assertThat(new StationCalls(all.node("farm")).show("stations: 'MONT'")).isEmpty();
     assertThat(new StationCalls(all.node("farm")).show("stations: 'VALD' scope: SCOPE_LOCAL"))

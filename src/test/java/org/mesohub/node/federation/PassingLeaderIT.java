@@ -77,10 +77,9 @@ class PassingLeaderIT {
             folder.resolve("idaho"), "idaho", ports.get(12), NodeConfig.Federation.NONE));
     List<CompletableFuture<NodeFixture>> starting =
         configs.stream()
-            .map(
-                config ->
-                    CompletableFuture.supplyAsync(
-                        () -> new NodeFixture(config), work -> new Thread(work).start()))
+            .map(config ->
+                CompletableFuture.supplyAsync(
+                    () -> new NodeFixture(config), work -> new Thread(work).start()))
             .toList();
     starting.forEach(node -> running.add(node.join()));
   }
@@ -100,11 +99,10 @@ class PassingLeaderIT {
             "somebody leads",
             () ->
                 running.subList(0, 3).stream()
-                    .filter(
-                        node -> {
-                          StatusResponse status = node.status();
-                          return status.getNode().equals(status.getLeader());
-                        })
+                    .filter(node -> {
+                      StatusResponse status = node.status();
+                      return status.getNode().equals(status.getLeader());
+                    })
                     .findFirst()
                     .orElseThrow(AssertionError::new));
     for (int sequence = 1; sequence <= 5; sequence++) {

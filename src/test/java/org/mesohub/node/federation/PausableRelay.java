@@ -18,19 +18,18 @@ final class PausableRelay implements AutoCloseable {
   private volatile CountDownLatch running = new CountDownLatch(0);
 
   PausableRelay(int target) throws IOException {
-    threads.execute(
-        () -> {
-          while (!server.isClosed()) {
-            try {
-              Socket in = server.accept();
-              Socket out = new Socket(InetAddress.getLoopbackAddress(), target);
-              threads.execute(() -> copy(in, out));
-              threads.execute(() -> copy(out, in));
-            } catch (IOException closed) {
-              return;
-            }
-          }
-        });
+    threads.execute(() -> {
+      while (!server.isClosed()) {
+        try {
+          Socket in = server.accept();
+          Socket out = new Socket(InetAddress.getLoopbackAddress(), target);
+          threads.execute(() -> copy(in, out));
+          threads.execute(() -> copy(out, in));
+        } catch (IOException closed) {
+          return;
+        }
+      }
+    });
   }
 
   private void copy(Socket from, Socket to) {

@@ -199,10 +199,9 @@ class RenamesIT {
       all.put(
           "hub",
           IntStream.range(0, 3653)
-              .mapToObj(
-                  day ->
-                      "default,OLD,%1$sT00:00:00Z,1\nm,OLD,%1$sT00:00:00Z,2"
-                          .formatted(LocalDate.of(2010, 1, 1).plusDays(day)))
+              .mapToObj(day ->
+                  "default,OLD,%1$sT00:00:00Z,1\nm,OLD,%1$sT00:00:00Z,2"
+                      .formatted(LocalDate.of(2010, 1, 1).plusDays(day)))
               .collect(Collectors.joining("\n", HEADER + "\n", "")));
       all.run("hub", "backup " + folder.resolve("backup"));
       var sent = new AtomicInteger();

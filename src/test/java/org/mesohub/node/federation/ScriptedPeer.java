@@ -106,10 +106,8 @@ final class ScriptedPeer implements AutoCloseable {
     Stream.concat(
             Stream.of(heartbeat.getCluster()),
             heartbeat.getReachableList().stream().map(Reachable::getCluster))
-        .forEach(
-            of ->
-                updates.add(
-                    heartbeat(heartbeat.getCluster()).setPiece(piece.setCluster(of)).build()));
+        .forEach(of ->
+            updates.add(heartbeat(heartbeat.getCluster()).setPiece(piece.setCluster(of)).build()));
     updates.add(heartbeat.build());
     return updates;
   }
@@ -178,17 +176,15 @@ final class ScriptedPeer implements AutoCloseable {
     response.closeHandler(closed -> gone.run());
     request
         .body()
-        .onSuccess(
-            body -> {
-              try {
-                RelayedQuery query =
-                    RelayedQuery.parseFrom(body.getBytes(FRAME_BYTES, body.length()));
-                asked.add(query);
-                script.answer(new Reply(response), query);
-              } catch (InvalidProtocolBufferException e) {
-                throw new IllegalStateException(e);
-              }
-            });
+        .onSuccess(body -> {
+          try {
+            RelayedQuery query = RelayedQuery.parseFrom(body.getBytes(FRAME_BYTES, body.length()));
+            asked.add(query);
+            script.answer(new Reply(response), query);
+          } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException(e);
+          }
+        });
   }
 
   private void tell(HttpServerResponse to) {

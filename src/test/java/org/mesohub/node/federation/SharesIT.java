@@ -147,11 +147,10 @@ class SharesIT {
                 response(FederationServiceGrpcClient.Query, query),
                 response(FederationServiceGrpcClient.Stations, list("farm")),
                 response(FederationServiceGrpcClient.Days, list("farm"))))
-        .allSatisfy(
-            text ->
-                assertThat(text)
-                    .contains("\"uni\"")
-                    .doesNotContain("secret", "humidity", "lab\"", "\"old\""));
+        .allSatisfy(text ->
+            assertThat(text)
+                .contains("\"uni\"")
+                .doesNotContain("secret", "humidity", "lab\"", "\"old\""));
     assertThat(response(FederationServiceGrpcClient.Confirm, list("farm")))
         .contains("hub")
         .doesNotContain("lab");
@@ -268,11 +267,10 @@ class SharesIT {
                       hub.port(),
                       "127.0.0.1",
                       "/mesohub.v1.FederationService/Query")
-                  .compose(
-                      call ->
-                          call.putHeader("content-type", "application/grpc")
-                              .send(frame)
-                              .map(opened -> opened.pause())));
+                  .compose(call ->
+                      call.putHeader("content-type", "application/grpc")
+                          .send(frame)
+                          .map(opened -> opened.pause())));
       all.run("hub", "peer unshare farm bulk");
       Thread.sleep(2_000); // open calls are checked once a second
       var ended = stream.end();

@@ -81,11 +81,10 @@ class StationDaysIT {
     return lines.stream()
         .skip(1)
         .map(line -> line.split(",", -1))
-        .map(
-            cells ->
-                IntStream.range(0, names.length)
-                    .boxed()
-                    .collect(Collectors.toMap(i -> names[i], i -> cells[i])))
+        .map(cells ->
+            IntStream.range(0, names.length)
+                .boxed()
+                .collect(Collectors.toMap(i -> names[i], i -> cells[i])))
         .toList();
   }
 

@@ -149,16 +149,15 @@ class TlsProblemsIT {
   void the_command_line_names_the_problem_even_if_another_node_is_down() throws Exception {
     int down = FreePorts.one();
     assertThat(problems)
-        .allSatisfy(
-            problem -> {
-              Output status =
-                  run(
-                      "%s:%d,%s:%d".formatted(LOOPBACK, problem.port, LOOPBACK, down),
-                      problem.ca,
-                      "days");
-              assertThat(status.text).contains(problem.message, ":" + problem.port);
-              assertThat(status.exitCode).isEqualTo(3);
-            });
+        .allSatisfy(problem -> {
+          Output status =
+              run(
+                  "%s:%d,%s:%d".formatted(LOOPBACK, problem.port, LOOPBACK, down),
+                  problem.ca,
+                  "days");
+          assertThat(status.text).contains(problem.message, ":" + problem.port);
+          assertThat(status.exitCode).isEqualTo(3);
+        });
   }
 
   /** A peer shows its latest failure, which on a busy machine may be a timeout. */
@@ -186,12 +185,11 @@ class TlsProblemsIT {
 
   private void assertNamed(List<String> lines, String prefix) {
     assertThat(messageByPeer)
-        .allSatisfy(
-            (peer, message) ->
-                assertThat(lines)
-                    .filteredOn(line -> line.startsWith(prefix) && line.contains(peer))
-                    .as(peer)
-                    .anyMatch(line -> line.contains(message)));
+        .allSatisfy((peer, message) ->
+            assertThat(lines)
+                .filteredOn(line -> line.startsWith(prefix) && line.contains(peer))
+                .as(peer)
+                .anyMatch(line -> line.contains(message)));
   }
 
   private void peer(String name, int port, String tls, String message) {

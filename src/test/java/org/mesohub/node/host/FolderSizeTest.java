@@ -19,12 +19,11 @@ class FolderSizeTest {
     Files.write(folder.resolve("stays"), new byte[500]);
     var ended = new CompletableFuture<Void>();
     var changing =
-        CompletableFuture.runAsync(
-            () -> {
-              while (!ended.isDone()) {
-                comeAndGo();
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          while (!ended.isDone()) {
+            comeAndGo();
+          }
+        });
     for (int i = 0; i < 2_000; i++) {
       assertThat(FolderSize.bytes(folder)).isEqualTo(1_500);
     }

@@ -105,20 +105,18 @@ class ContractFederationIT {
     return NodeFixture.await(
             node.call(CommunicationServiceGrpcClient.getHandler, List.of(get(sender))))
         .stream()
-        .flatMap(
-            response ->
-                Stream.of(
-                    response
-                        .getDatFragment()
-                        .getData()
-                        .toStringUtf8()
-                        .split(sender.equals(CLIENT) ? "(?<=\\})," : "\n")))
+        .flatMap(response ->
+            Stream.of(
+                response
+                    .getDatFragment()
+                    .getData()
+                    .toStringUtf8()
+                    .split(sender.equals(CLIENT) ? "(?<=\\})," : "\n")))
         .filter(row -> !row.isBlank())
-        .map(
-            row ->
-                sender.equals(CLIENT)
-                    ? row.replaceAll("(?s).*\"MNET\" ?: ?\"([0-9]+).*", "$1")
-                    : row.split(",")[2].replaceAll("\\..*", ""))
+        .map(row ->
+            sender.equals(CLIENT)
+                ? row.replaceAll("(?s).*\"MNET\" ?: ?\"([0-9]+).*", "$1")
+                : row.split(",")[2].replaceAll("\\..*", ""))
         .toList();
   }
 
@@ -142,28 +140,25 @@ class ContractFederationIT {
       NodeFixture node, ServiceMethod<R, Q> method, Q message, Map<String, String> headers) {
     Promise<Received<R>> done = Promise.promise();
     var messages = new ArrayList<R>();
-    vertx.runOnContext(
-        start ->
-            grpc.request(SocketAddress.inetSocketAddress(node.port(), "127.0.0.1"), method)
-                .compose(
-                    request -> {
-                      request.headers().addAll(headers);
-                      request.end(message);
-                      return request.response();
-                    })
-                .onComplete(
-                    response -> {
-                      response.handler(messages::add);
-                      response.endHandler(
-                          end ->
-                              done.complete(
-                                  new Received<>(
-                                      messages,
-                                      response.status(),
-                                      StatusText.of(response),
-                                      response.trailers().get("mesohub-peers"))));
-                    },
-                    done::fail));
+    vertx.runOnContext(start ->
+        grpc.request(SocketAddress.inetSocketAddress(node.port(), "127.0.0.1"), method)
+            .compose(request -> {
+              request.headers().addAll(headers);
+              request.end(message);
+              return request.response();
+            })
+            .onComplete(
+                response -> {
+                  response.handler(messages::add);
+                  response.endHandler(end ->
+                      done.complete(
+                          new Received<>(
+                              messages,
+                              response.status(),
+                              StatusText.of(response),
+                              response.trailers().get("mesohub-peers"))));
+                },
+                done::fail));
     return NodeFixture.await(done.future());
   }
 
@@ -338,24 +333,21 @@ class ContractFederationIT {
     mirror.callHandler(
         CommunicationServiceGrpcService.getHandler,
         call ->
-            call.handler(
-                request -> {
-                  asked.incrementAndGet();
-                  client
-                      .request(
-                          SocketAddress.inetSocketAddress(ports.get(0), "127.0.0.1"),
-                          CommunicationServiceGrpcClient.getHandler)
-                      .compose(
-                          back -> {
-                            back.end(request.toBuilder().setFromSender(CLIENT).build());
-                            return back.response();
-                          })
-                      .onSuccess(
-                          answer -> {
-                            answer.handler(call.response()::write);
-                            answer.endHandler(end -> call.response().end());
-                          });
-                }));
+            call.handler(request -> {
+              asked.incrementAndGet();
+              client
+                  .request(
+                      SocketAddress.inetSocketAddress(ports.get(0), "127.0.0.1"),
+                      CommunicationServiceGrpcClient.getHandler)
+                  .compose(back -> {
+                    back.end(request.toBuilder().setFromSender(CLIENT).build());
+                    return back.response();
+                  })
+                  .onSuccess(answer -> {
+                    answer.handler(call.response()::write);
+                    answer.endHandler(end -> call.response().end());
+                  });
+            }));
     mirror.callHandler(
         CommunicationServiceGrpcService.ping,
         call -> call.handler(request -> call.response().end(Response.getDefaultInstance())));
@@ -387,11 +379,10 @@ class ContractFederationIT {
     old.callHandler(
         CommunicationServiceGrpcService.getHandler,
         call ->
-            call.handler(
-                request -> {
-                  asked.tryComplete();
-                  answers.future().onSuccess(now -> call.response().end(rows));
-                }));
+            call.handler(request -> {
+              asked.tryComplete();
+              answers.future().onSuccess(now -> call.response().end(rows));
+            }));
     old.callHandler(
         CommunicationServiceGrpcService.ping,
         call -> call.handler(request -> call.response().end(Response.getDefaultInstance())));

@@ -112,12 +112,11 @@ class ContractPutIT {
         RealFileIT.unzip(gzip)
             .lines()
             .skip(4)
-            .map(
-                line ->
-                    line.strip()
-                        .replaceAll(" +", ",")
-                        .replaceFirst(
-                            ",(\\d{4})(\\d\\d)(\\d\\d)/(\\d\\d)(\\d\\d),", ",$1-$2-$3 $4:$5:00,"))
+            .map(line ->
+                line.strip()
+                    .replaceAll(" +", ",")
+                    .replaceFirst(
+                        ",(\\d{4})(\\d\\d)(\\d\\d)/(\\d\\d)(\\d\\d),", ",$1-$2-$3 $4:$5:00,"))
             .toList();
     assertThat(rows).filteredOn(row -> row.split(",").length == 15).hasSize(2);
     var messages = new ArrayList<Request>();

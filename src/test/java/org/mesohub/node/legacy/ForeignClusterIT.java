@@ -80,14 +80,13 @@ class ForeignClusterIT {
     foreign.callHandler(
         CommunicationServiceGrpcService.getHandler,
         call ->
-            call.handler(
-                request -> {
-                  requests.add(request);
-                  dialect
-                      .apply(request.getGetRequest().getQueryParams())
-                      .forEach(call.response()::write);
-                  call.response().end();
-                }));
+            call.handler(request -> {
+              requests.add(request);
+              dialect
+                  .apply(request.getGetRequest().getQueryParams())
+                  .forEach(call.response()::write);
+              call.response().end();
+            }));
     foreign.callHandler(
         CommunicationServiceGrpcService.ping,
         call -> call.handler(request -> call.response().end(Response.getDefaultInstance())));
@@ -201,10 +200,9 @@ class ForeignClusterIT {
         params ->
             world(params, false).stream()
                 .map(row -> row.split(","))
-                .map(
-                    f ->
-                        "{\"STN\":\"%s\",\"TIMESTAMP\":\"%s\",\"MNET\":\"%s\",\"TMPF\":\"%s\"},"
-                            .formatted(f[0], f[1], f[2], f[6]))
+                .map(f ->
+                    "{\"STN\":\"%s\",\"TIMESTAMP\":\"%s\",\"MNET\":\"%s\",\"TMPF\":\"%s\"},"
+                        .formatted(f[0], f[1], f[2], f[6]))
                 .map(object -> text(StatusCode.Ok, object))
                 .toList();
     assertWorld();

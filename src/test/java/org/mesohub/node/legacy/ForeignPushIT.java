@@ -238,12 +238,11 @@ class ForeignPushIT {
   void rows_that_are_acknowledged_and_lost_are_spelled_otherwise() throws Exception {
     other.taking =
         messages -> {
-          messages.forEach(
-              message ->
-                  message
-                      .lines()
-                      .filter(line -> line.matches(ForeignStore.RECORD + ".*"))
-                      .forEach(other.lines::add));
+          messages.forEach(message ->
+              message
+                  .lines()
+                  .filter(line -> line.matches(ForeignStore.RECORD + ".*"))
+                  .forEach(other.lines::add));
           return ForeignStore.says(StatusCode.Ok, "DONE");
         };
     put(node, "11", "s1", 0, "1.0");
@@ -309,11 +308,10 @@ class ForeignPushIT {
         OracleWorld.file(
             List.of("TMPF"),
             Stream.of("A1", "NULL1")
-                .map(
-                    station ->
-                        new OracleWorld.Row(
-                            new OracleWorld.Key("11", station, OracleWorld.DAY * 17_600),
-                            Map.of("TMPF", "1.0")))
+                .map(station ->
+                    new OracleWorld.Row(
+                        new OracleWorld.Key("11", station, OracleWorld.DAY * 17_600),
+                        Map.of("TMPF", "1.0")))
                 .toList()));
     awaitThere("A1,2018-03-10 00:00:00,11.0,1.0");
     NodeFixture.eventually(
@@ -339,12 +337,11 @@ class ForeignPushIT {
     other.taking = messages -> ForeignStore.says(StatusCode.Ok, "DONE");
     var rows =
         IntStream.range(0, 10_000)
-            .mapToObj(
-                i ->
-                    new OracleWorld.Row(
-                        new OracleWorld.Key(
-                            "11", "s" + i % 10, OracleWorld.DAY * 17_600 + i / 10 * MINUTE),
-                        Map.of("TMPF", "1.00")))
+            .mapToObj(i ->
+                new OracleWorld.Row(
+                    new OracleWorld.Key(
+                        "11", "s" + i % 10, OracleWorld.DAY * 17_600 + i / 10 * MINUTE),
+                    Map.of("TMPF", "1.00")))
             .toList();
     node.put(OracleWorld.file(List.of("TMPF"), rows));
     NodeFixture.eventually(

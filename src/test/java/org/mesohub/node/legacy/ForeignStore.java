@@ -71,35 +71,33 @@ final class ForeignStore implements AutoCloseable {
     var messages = new ArrayList<String>();
     call.handler(
         request -> messages.add(request.getPutRequest().getDatFragment().getData().toStringUtf8()));
-    call.endHandler(
-        end -> {
-          puts.incrementAndGet();
-          Response answer = taking.take(messages);
-          if (answer == null) {
-            call.response().status(GrpcStatus.UNAVAILABLE).end();
-          } else {
-            call.response().end(answer);
-          }
-        });
+    call.endHandler(end -> {
+      puts.incrementAndGet();
+      Response answer = taking.take(messages);
+      if (answer == null) {
+        call.response().status(GrpcStatus.UNAVAILABLE).end();
+      } else {
+        call.response().end(answer);
+      }
+    });
   }
 
   private void get(GrpcServerRequest<Request, Response> call) {
-    call.handler(
-        request -> {
-          QueryParams params = request.getGetRequest().getQueryParams();
-          for (String line : lines) {
-            String time = time(line);
-            if (time.compareTo(params.getFromUtc()) >= 0 && time.compareTo(params.getToUtc()) < 0) {
-              call.response()
-                  .write(
-                      Response.newBuilder()
-                          .setDatFragment(
-                              DatFragment.newBuilder().setData(ByteString.copyFromUtf8(line)))
-                          .build());
-            }
-          }
-          call.response().end();
-        });
+    call.handler(request -> {
+      QueryParams params = request.getGetRequest().getQueryParams();
+      for (String line : lines) {
+        String time = time(line);
+        if (time.compareTo(params.getFromUtc()) >= 0 && time.compareTo(params.getToUtc()) < 0) {
+          call.response()
+              .write(
+                  Response.newBuilder()
+                      .setDatFragment(
+                          DatFragment.newBuilder().setData(ByteString.copyFromUtf8(line)))
+                      .build());
+        }
+      }
+      call.response().end();
+    });
   }
 
   /** Headings and pieces are none. */

@@ -164,11 +164,10 @@ class CrowdIT {
     private Idle(NetSocket socket) {
       this.socket = socket;
       socket.handler(this::read);
-      socket.closeHandler(
-          end -> {
-            closed = true;
-            answered.tryFail("the node closed the connection");
-          });
+      socket.closeHandler(end -> {
+        closed = true;
+        answered.tryFail("the node closed the connection");
+      });
     }
 
     static Future<Idle> greeted(NetSocket socket) {

@@ -125,18 +125,17 @@ final class Flood implements AutoCloseable {
     this.client =
         vertx.createHttpClient(
             options, new PoolOptions().setHttp1MaxSize(connections).setHttp2MaxSize(connections));
-    context.runOnContext(
-        start -> {
-          for (int i = 0; i < calls; i++) {
-            Ask ask = asks.apply(i);
-            client
-                .request(
-                    ask.type == null ? HttpMethod.GET : HttpMethod.POST, port, "127.0.0.1", ask.uri)
-                .compose(request -> call(request, ask))
-                .otherwise(Flood::outcome)
-                .onSuccess(this::count);
-          }
-        });
+    context.runOnContext(start -> {
+      for (int i = 0; i < calls; i++) {
+        Ask ask = asks.apply(i);
+        client
+            .request(
+                ask.type == null ? HttpMethod.GET : HttpMethod.POST, port, "127.0.0.1", ask.uri)
+            .compose(request -> call(request, ask))
+            .otherwise(Flood::outcome)
+            .onSuccess(this::count);
+      }
+    });
     if (!sent.await(120, TimeUnit.SECONDS)) {
       close();
       throw new AssertionError(sent.getCount() + " requests were not sent: " + outcomes);

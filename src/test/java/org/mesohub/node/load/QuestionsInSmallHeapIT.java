@@ -139,22 +139,21 @@ class QuestionsInSmallHeapIT {
     String site = "," + (40 + station / 1_000.0) + ",8,100,";
     String text =
         IntStream.range(0, rows)
-            .mapToObj(
-                row ->
-                    "many,M"
-                        + station
-                        + ","
-                        + time.apply(row)
-                        + site
-                        + row % 24 / 4.0
-                        + ","
-                        + (50 + row % 30)
-                        + ","
-                        + (1_000 + row % 7)
-                        + ","
-                        + row % 5
-                        + ","
-                        + (row % 50 == 0 ? 0.2 : 0))
+            .mapToObj(row ->
+                "many,M"
+                    + station
+                    + ","
+                    + time.apply(row)
+                    + site
+                    + row % 24 / 4.0
+                    + ","
+                    + (50 + row % 30)
+                    + ","
+                    + (1_000 + row % 7)
+                    + ","
+                    + row % 5
+                    + ","
+                    + (row % 50 == 0 ? 0.2 : 0))
             .collect(joining("\n", HEADER + seconds + "s\n", "\n"));
     put(text);
   }

@@ -68,14 +68,8 @@ class WideIT {
       assertThat(latest.lines().skip(1).map(line -> line.replaceAll(",+", " ").strip()))
           .containsExactlyInAnyOrderElementsOf(
               IntStream.range(0, 900)
-                  .mapToObj(
-                      s ->
-                          "1 S"
-                              + s
-                              + " "
-                              + time(rowsPerStation - 1)
-                              + " "
-                              + (s + rowsPerStation - 1))
+                  .mapToObj(s ->
+                      "1 S" + s + " " + time(rowsPerStation - 1) + " " + (s + rowsPerStation - 1))
                   .toList());
       assertThat(node.isAlive()).isTrue();
     }
@@ -111,11 +105,10 @@ class WideIT {
     return Files.writeString(
         folder.resolve(stations + ".json"),
         IntStream.range(0, stations)
-            .mapToObj(
-                s ->
-                    "{\"STID\":\"S%d\",\"MNET_ID\":\"1\",\"OBSERVATIONS\":{\"date_time\":[%s],\"v%d_set_1\":%s}}"
-                        .formatted(
-                            s, times, s, Arrays.toString(IntStream.range(s, s + rows).toArray())))
+            .mapToObj(s ->
+                "{\"STID\":\"S%d\",\"MNET_ID\":\"1\",\"OBSERVATIONS\":{\"date_time\":[%s],\"v%d_set_1\":%s}}"
+                    .formatted(
+                        s, times, s, Arrays.toString(IntStream.range(s, s + rows).toArray())))
             .collect(Collectors.joining(",", "{\"STATION\":[", "]}")));
   }
 

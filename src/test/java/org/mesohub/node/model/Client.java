@@ -48,10 +48,9 @@ record Client(
     List<PeerOutcome> failed =
         responses.stream()
             .flatMap(response -> response.getEnd().getPeersList().stream())
-            .filter(
-                peer ->
-                    peer.getState() != PeerOutcome.State.OK
-                        && peer.getState() != PeerOutcome.State.DUPLICATE)
+            .filter(peer ->
+                peer.getState() != PeerOutcome.State.OK
+                    && peer.getState() != PeerOutcome.State.DUPLICATE)
             .toList();
     if (!failed.isEmpty()) {
       throw new Incomplete(failed.toString());

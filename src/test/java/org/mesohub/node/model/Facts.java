@@ -66,13 +66,12 @@ final class Facts {
     names.addAll(answer.values.keySet());
     return names.stream()
         .filter(name -> !accepts(name, answer.values.get(name)))
-        .map(
-            name ->
-                "%s is %s, expected %s"
-                    .formatted(
-                        name,
-                        answer.values.getOrDefault(name, "absent"),
-                        values.getOrDefault(name, "none")))
+        .map(name ->
+            "%s is %s, expected %s"
+                .formatted(
+                    name,
+                    answer.values.getOrDefault(name, "absent"),
+                    values.getOrDefault(name, "none")))
         .toList();
   }
 

@@ -83,12 +83,10 @@ record Inquiry(View view, Filter filter, Client client, Facts expected, Facts ac
 
   private boolean isDeclaredOutdated(String difference) {
     return view.outdated().stream()
-        .filter(
-            network ->
-                difference.startsWith(network + "/") && difference.endsWith(", expected none"))
-        .anyMatch(
-            network ->
-                client.warnings().stream()
-                    .anyMatch(warning -> warning.contains("the copy of network " + network)));
+        .filter(network ->
+            difference.startsWith(network + "/") && difference.endsWith(", expected none"))
+        .anyMatch(network ->
+            client.warnings().stream()
+                .anyMatch(warning -> warning.contains("the copy of network " + network)));
   }
 }

@@ -58,7 +58,8 @@ class ModelIT {
       21 delete id=11/A from=5 to=9;
       22 ask id=11/A from=3 to=22 copy=auto at=partner;
       23 put-back id=11/A from=1 to=32;
-      24 await-alerts""";
+      24 await-alerts\
+      """;
 
   @TempDir Path folder;
 
@@ -131,7 +132,8 @@ class ModelIT {
                 3 copy network=11 of=owner;
                 4 stop-copy network=11 of=owner;
                 5 revert step=2;
-                6 ask id=11/B from=1 to=5 copy=auto at=partner only=grpc-rows|v2-metadata|overview-all"""));
+                6 ask id=11/B from=1 to=5 copy=auto at=partner only=grpc-rows|v2-metadata|overview-all\
+                """));
   }
 
   @Tag("long")
@@ -147,7 +149,8 @@ class ModelIT {
                 3 rename id=11/B as=11/E;
                 4 stop-copy network=11 of=owner;
                 5 release id=11/B from=12;
-                6 ask id=11/B from=22 to=26 copy=auto at=partner only=report|grpc-rows|v2-metadata|stats-daily"""));
+                6 ask id=11/B from=22 to=26 copy=auto at=partner only=report|grpc-rows|v2-metadata|stats-daily\
+                """));
   }
 
   @Tag("long")
@@ -167,7 +170,8 @@ class ModelIT {
                 7 stop-copy network=11 of=owner;
                 8 join id=11/E as=11/D;
                 9 join id=11/E as=11/C;
-                10 ask id=11/D from=8 to=31 copy=auto at=partner only=edr|v2-series|v2-metadata"""));
+                10 ask id=11/D from=8 to=31 copy=auto at=partner only=edr|v2-series|v2-metadata\
+                """));
   }
 
   @Tag("long")
@@ -189,7 +193,8 @@ class ModelIT {
                 9 ask id=11/A from=1 to=32 copy=auto only=overview.*|grpc-rows;
                 10 withdraw step=6 by=commit;
                 11 withdraw step=7 by=commit;
-                12 ask id=11/A from=1 to=32 copy=auto only=overview.*|grpc-rows|edr"""));
+                12 ask id=11/A from=1 to=32 copy=auto only=overview.*|grpc-rows|edr\
+                """));
   }
 
   @Tag("long")
@@ -203,7 +208,8 @@ class ModelIT {
                 1 put id=11/B from=12 to=17 coordinates=yes;
                 2 put id=11/B from=25 to=31 coordinates=no;
                 3 flag id=11/B from=21 of=all as=bad;
-                4 ask id=11/B from=7 to=31 copy=auto only=grpc-latest"""));
+                4 ask id=11/B from=7 to=31 copy=auto only=grpc-latest\
+                """));
   }
 
   /** Both sites have one latitude, so the last put stores only longitudes and elevations. */
@@ -222,7 +228,8 @@ class ModelIT {
                 5 compact at=owner;
                 6 ask id=11/A from=1 to=32 copy=auto at=owner|copy only=grpc-rows;
                 7 put id=11/A from=10 to=14 coordinates=yes;
-                8 ask id=11/A from=1 to=32 copy=auto at=owner|copy only=grpc-rows"""));
+                8 ask id=11/A from=1 to=32 copy=auto at=owner|copy only=grpc-rows\
+                """));
   }
 
   @Tag("long")

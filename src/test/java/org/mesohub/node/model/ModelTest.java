@@ -48,10 +48,9 @@ class ModelTest {
     Path folder = Path.of("src/test/java/org/mesohub/node/model/oracle");
     assertThat(RecoveryRig.files(folder))
         .isNotEmpty()
-        .allSatisfy(
-            file ->
-                assertThat(folder.resolve(file))
-                    .content()
-                    .doesNotContainPattern("org\\.mesohub\\.(?!node\\.model\\.oracle)"));
+        .allSatisfy(file ->
+            assertThat(folder.resolve(file))
+                .content()
+                .doesNotContainPattern("org\\.mesohub\\.(?!node\\.model\\.oracle)"));
   }
 }

@@ -119,10 +119,9 @@ final class Questions {
             Filter.box(step.span()).in(network))
         .map(question.supported)
         .distinct()
-        .forEach(
-            filter ->
-                new Inquiry(view, filter, clusters.client(World.FARM, false))
-                    .verify(question.name, question.asker, clusters.tally()));
+        .forEach(filter ->
+            new Inquiry(view, filter, clusters.client(World.FARM, false))
+                .verify(question.name, question.asker, clusters.tally()));
   }
 
   private static void ask(Question question, Step step, World world, Clusters clusters) {
@@ -147,10 +146,9 @@ final class Questions {
           .map(question.supported)
           .map(filter -> qualified(filter, cluster, world))
           .distinct()
-          .forEach(
-              filter ->
-                  new Inquiry(view, filter, client)
-                      .verify(question.name, question.asker, clusters.tally()));
+          .forEach(filter ->
+              new Inquiry(view, filter, client)
+                  .verify(question.name, question.asker, clusters.tally()));
     }
   }
 

@@ -78,11 +78,9 @@ final class RuleOperations {
     List<Row> rows = filter.rows(oracle.station(step.id()));
     if (rows.isEmpty()
         || rows.stream()
-            .anyMatch(
-                row ->
-                    !row.good().containsKey(TEMPERATURE)
-                        || Objects.equals(
-                            row.raw().get(TEMPERATURE), row.good().get(TEMPERATURE)))) {
+            .anyMatch(row ->
+                !row.good().containsKey(TEMPERATURE)
+                    || Objects.equals(row.raw().get(TEMPERATURE), row.good().get(TEMPERATURE)))) {
       return null;
     }
     return clusters -> {

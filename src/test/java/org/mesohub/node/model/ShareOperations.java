@@ -197,13 +197,12 @@ final class ShareOperations {
             assertThat(clusters.peers(World.other(owner)))
                 .filteredOn(peer -> peer.getCluster().equals(owner))
                 .singleElement()
-                .satisfies(
-                    peer -> {
-                      assertThat(peer.getCurrent()).as("%s", peer).isTrue();
-                      assertThat(peer.getReceivedList())
-                          .map(NetworkShare::getNetwork)
-                          .hasSameElementsAs(granted);
-                    }));
+                .satisfies(peer -> {
+                  assertThat(peer.getCurrent()).as("%s", peer).isTrue();
+                  assertThat(peer.getReceivedList())
+                      .map(NetworkShare::getNetwork)
+                      .hasSameElementsAs(granted);
+                }));
   }
 
   /** A pull that has yet to start reports no lag, so its rows are awaited first. */

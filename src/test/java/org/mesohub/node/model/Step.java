@@ -66,13 +66,12 @@ record Step(int number, String operation, Map<String, String> arguments) {
   String periodOfRows() {
     return Stream.of("from", "to")
         .filter(arguments::containsKey)
-        .map(
-            end ->
-                " --"
-                    + end
-                    + " "
-                    + Span.time(integer(end))
-                        .minusSeconds(integer(end) % Span.SLOTS_PER_DAY == 0 ? 1 : 0))
+        .map(end ->
+            " --"
+                + end
+                + " "
+                + Span.time(integer(end))
+                    .minusSeconds(integer(end) % Span.SLOTS_PER_DAY == 0 ? 1 : 0))
         .collect(Collectors.joining());
   }
 

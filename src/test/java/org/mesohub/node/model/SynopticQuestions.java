@@ -99,10 +99,8 @@ final class SynopticQuestions {
   static void rain(Inquiry inquiry) {
     inquiry
         .stations()
-        .forEach(
-            station ->
-                StatisticsQuestions.expectRain(
-                    inquiry.expected(), station.id(), station, Span.ALWAYS));
+        .forEach(station ->
+            StatisticsQuestions.expectRain(inquiry.expected(), station.id(), station, Span.ALWAYS));
     for (JsonObject station : stations(inquiry, "precip?pmode=totals" + period(inquiry))) {
       Client.objects(station.getJsonObject("OBSERVATIONS"), "precipitation")
           .forEach(total -> inquiry.actual().put(id(station), total.getValue("total")));

@@ -128,14 +128,11 @@ final class TableQuestions {
       Inquiry inquiry, Function<Row, Map<Variable, Double>> cells) {
     return inquiry.rows().stream()
         .filter(row -> cells.apply(row).containsKey(HUMIDITY))
-        .map(
-            row ->
-                new OracleWorld.Row(
-                    new OracleWorld.Key(
-                        Ids.network(row.station()),
-                        Ids.bare(row.station()),
-                        Span.micros(row.slot())),
-                    Map.of(HUMIDITY.label, cells.apply(row).get(HUMIDITY).toString())))
+        .map(row ->
+            new OracleWorld.Row(
+                new OracleWorld.Key(
+                    Ids.network(row.station()), Ids.bare(row.station()), Span.micros(row.slot())),
+                Map.of(HUMIDITY.label, cells.apply(row).get(HUMIDITY).toString())))
         .toList();
   }
 }

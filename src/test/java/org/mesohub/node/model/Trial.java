@@ -43,22 +43,20 @@ final class Trial {
   /** Fails with a shortened sequence if the product differs from the oracle. */
   void verify(String name, List<Step> steps) {
     run(steps)
-        .ifPresent(
-            first -> {
-              // A timeout may end the shortening.
-              System.out.println(name + " failed: " + first.cause.getMessage());
-              Failure shortest =
-                  first.cause instanceof InterruptedException ? first : shorten(first);
-              throw new AssertionError(
-                  "%s: %s%nShortened from %d steps; replay with -Dmodel.steps='%n%s'%nIts commands:%n%s"
-                      .formatted(
-                          name,
-                          shortest.cause.getMessage(),
-                          first.steps.size(),
-                          Step.format(shortest.steps),
-                          String.join("\n", shortest.commands)),
-                  first.cause);
-            });
+        .ifPresent(first -> {
+          // A timeout may end the shortening.
+          System.out.println(name + " failed: " + first.cause.getMessage());
+          Failure shortest = first.cause instanceof InterruptedException ? first : shorten(first);
+          throw new AssertionError(
+              "%s: %s%nShortened from %d steps; replay with -Dmodel.steps='%n%s'%nIts commands:%n%s"
+                  .formatted(
+                      name,
+                      shortest.cause.getMessage(),
+                      first.steps.size(),
+                      Step.format(shortest.steps),
+                      String.join("\n", shortest.commands)),
+              first.cause);
+        });
   }
 
   private Failure shorten(Failure first) {

@@ -21,14 +21,13 @@ class ReleasedFilesIT {
     var corrections = new Corrections(Corrections.FOLDER.resolve("files-corrected.tsv"));
     corrections.checkSubjects(released.keySet().stream().map(Input::name).toList());
     return released.keySet().stream()
-        .map(
-            input ->
-                dynamicTest(
-                    input.name(),
-                    () ->
-                        corrections.check(
-                            input.name(),
-                            Reading.text(released.get(input)),
-                            Reading.text(input.readByNewStore(new ThisBuild(), folder)))));
+        .map(input ->
+            dynamicTest(
+                input.name(),
+                () ->
+                    corrections.check(
+                        input.name(),
+                        Reading.text(released.get(input)),
+                        Reading.text(input.readByNewStore(new ThisBuild(), folder)))));
   }
 }

@@ -96,16 +96,14 @@ class ReleasedPartnerIT {
   /** The hourly rows of some days, without their network. */
   private static List<String> rows(Site owner, int fromDay, int toDay) {
     return STATIONS.stream()
-        .flatMap(
-            station ->
-                IntStream.range(24 * fromDay, 24 * toDay)
-                    .mapToObj(
-                        hour ->
-                            "%s,%s,%d"
-                                .formatted(
-                                    station,
-                                    START.plusSeconds(3_600L * hour),
-                                    value(owner, station, hour))))
+        .flatMap(station ->
+            IntStream.range(24 * fromDay, 24 * toDay)
+                .mapToObj(hour ->
+                    "%s,%s,%d"
+                        .formatted(
+                            station,
+                            START.plusSeconds(3_600L * hour),
+                            value(owner, station, hour))))
         .toList();
   }
 
@@ -160,11 +158,10 @@ class ReleasedPartnerIT {
     assertThat(headings).contains(names);
     return lines.stream()
         .skip(1)
-        .map(
-            cells ->
-                Stream.of(names)
-                    .map(name -> cells[headings.indexOf(name)])
-                    .collect(Collectors.joining(",")))
+        .map(cells ->
+            Stream.of(names)
+                .map(name -> cells[headings.indexOf(name)])
+                .collect(Collectors.joining(",")))
         .toList();
   }
 

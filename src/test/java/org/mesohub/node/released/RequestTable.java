@@ -75,16 +75,15 @@ final class RequestTable {
       return List.of();
     }
     var requests = new ArrayList<>(List.of(request));
-    options.forEach(
-        (option, values) -> {
-          if (option.equals("format")) {
-            values.forEach(format -> requests.add(request.replaceFirst("\\.csv", "." + format)));
-          } else {
-            for (String value : values.isEmpty() ? samples(route, option) : values) {
-              requests.add(with(request, option + "=" + value));
-            }
-          }
-        });
+    options.forEach((option, values) -> {
+      if (option.equals("format")) {
+        values.forEach(format -> requests.add(request.replaceFirst("\\.csv", "." + format)));
+      } else {
+        for (String value : values.isEmpty() ? samples(route, option) : values) {
+          requests.add(with(request, option + "=" + value));
+        }
+      }
+    });
     return requests;
   }
 

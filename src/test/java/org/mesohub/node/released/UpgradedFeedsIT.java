@@ -34,22 +34,18 @@ class UpgradedFeedsIT {
   Stream<DynamicTest> a_feed_continues_its_columns_at_the_same_times() throws IOException {
     Map<Input, Reading> feeds = new LinkedHashMap<>();
     Reading.recorded(RELEASE)
-        .forEach(
-            (input, reading) ->
-                reading
-                    .filter(it -> it.content().rows() > 0)
-                    .ifPresent(it -> feeds.put(input, it)));
+        .forEach((input, reading) ->
+            reading.filter(it -> it.content().rows() > 0).ifPresent(it -> feeds.put(input, it)));
     var corrections = new Corrections(Corrections.FOLDER.resolve("feeds-corrected.tsv"));
     corrections.checkSubjects(feeds.keySet().stream().map(Input::name).toList());
     var release = new ReleasedJar(RELEASE, folder);
     return feeds.keySet().stream()
-        .map(
-            input ->
-                dynamicTest(
-                    input.name(),
-                    () ->
-                        corrections.check(
-                            input.name(), CONTINUED, upgrade(release, input, feeds.get(input)))))
+        .map(input ->
+            dynamicTest(
+                input.name(),
+                () ->
+                    corrections.check(
+                        input.name(), CONTINUED, upgrade(release, input, feeds.get(input)))))
         .onClose(release::close);
   }
 

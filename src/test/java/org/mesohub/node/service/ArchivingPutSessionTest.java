@@ -106,11 +106,10 @@ class ArchivingPutSessionTest {
 
   @Test
   void rows_of_a_file_name_the_object_that_it_is_kept_as() {
-    put(
-        rows -> {
-          rows.bytes(new byte[2], 0, 1);
-          rows.bytes(new byte[2], 1, 1);
-        });
+    put(rows -> {
+      rows.bytes(new byte[2], 0, 1);
+      rows.bytes(new byte[2], 1, 1);
+    });
 
     assertThat(sources).hasSize(1).isEqualTo(kept);
     assertThat(sources.get(0)).matches("sources/[0-9a-f-]{36}/evening feed");

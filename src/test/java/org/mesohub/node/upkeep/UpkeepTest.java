@@ -175,13 +175,12 @@ class UpkeepTest {
   void compaction_ends_after_the_batch_in_which_the_node_is_told_to() throws Exception {
     var batches = new AtomicInteger();
     var rests =
-        new Rests(
-            () -> {
-              if (batches.incrementAndGet() == 1) {
-                Thread.currentThread().interrupt();
-              }
-              return false;
-            });
+        new Rests(() -> {
+          if (batches.incrementAndGet() == 1) {
+            Thread.currentThread().interrupt();
+          }
+          return false;
+        });
     try (var world = new IngestWorld();
         var upkeep = upkeep(world, () -> false, rests)) {
       var many = new Row[20_000];

@@ -112,9 +112,9 @@ record AlertTasks(ManagedNode node) {
     var rule =
         new JsonObject(
             """
-        {"name": "icy", "when": "TMPF <= 30 [degF]", "for": "45m", "resolveAfter": "3h", "margin": "4", "scope": "local",
-         "networks": ["gone"], "stations": ["X"], "noMessages": true, "author": "ops"}
-        """);
+            {"name": "icy", "when": "TMPF <= 30 [degF]", "for": "45m", "resolveAfter": "3h", "margin": "4", "scope": "local",
+             "networks": ["gone"], "stations": ["X"], "noMessages": true, "author": "ops"}
+            """);
     node.call("AlertService/Set", rule);
     try (User admin = node.signIn(ManagedNode.ADMIN, "desktop")) {
       admin.sees("Sign out").press("Alerts").in("icy").press("Edit");

@@ -116,13 +116,12 @@ class ArchivePagesIT {
   private static String view(Browser browser, String tab, String part) throws Exception {
     browser.click(".tabs [value=\"" + tab + "\"]");
     String text = browser.awaitText(CONTENT, part);
-    browser.eventually(
-        () ->
-            assertThat(
-                    browser.value(
-                        "(e => e.scrollWidth - e.clientWidth)(document.querySelector('#station .body'))"))
-                .as("overflow of %s", tab)
-                .isEqualTo("0"));
+    browser.eventually(() ->
+        assertThat(
+                browser.value(
+                    "(e => e.scrollWidth - e.clientWidth)(document.querySelector('#station .body'))"))
+            .as("overflow of %s", tab)
+            .isEqualTo("0"));
     browser.screenshot(
         Path.of("target/screenshots", browser.value("innerWidth") + "-" + tab + ".png"));
     return text;
@@ -184,9 +183,9 @@ class ArchivePagesIT {
       assertThat(
               browser.value(
                   """
-          [...document.querySelectorAll('.ticks span span')].map(e => e.getBoundingClientRect())
-            .map((box, i, all) => !i || all[i - 1].right < box.left)
-          """))
+                  [...document.querySelectorAll('.ticks span span')].map(e => e.getBoundingClientRect())
+                    .map((box, i, all) => !i || all[i - 1].right < box.left)
+                  """))
           .as("the legend's labels are apart")
           .contains("true,true")
           .doesNotContain("false");
@@ -240,9 +239,8 @@ class ArchivePagesIT {
       List<Row> rows = sheet(download(browser, "precipitation"));
       int sum = rows.get(0).stream().map(cell -> cell.getText()).toList().indexOf("sum");
       assertThat(rows)
-          .filteredOn(
-              row ->
-                  row.getCellText(1).equals("DECADE") && row.getCellText(3).equals("precipitation"))
+          .filteredOn(row ->
+              row.getCellText(1).equals("DECADE") && row.getCellText(3).equals("precipitation"))
           .extracting(row -> row.getCellText(sum))
           .containsExactly("0.1");
       browser.awaitText("#download", "pd.read_excel", "readxl::read_excel");

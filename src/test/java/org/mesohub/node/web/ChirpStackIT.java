@@ -23,7 +23,8 @@ class ChirpStackIT {
       time=time
       air_temperature[Cel]=object.temperature
       relative_humidity[%]=object.humidity
-      battery[%]=object.battery""";
+      battery[%]=object.battery\
+      """;
 
   @TempDir static Path folder;
   private static NodeFixture node;

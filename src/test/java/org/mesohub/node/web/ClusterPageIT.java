@@ -87,11 +87,10 @@ class ClusterPageIT {
       a.get(FAR).expect(200);
       browser.awaitText("#request-log", "A query forwarded to b.");
       // While its digest is late, the peer gets every query.
-      browser.eventually(
-          () -> {
-            a.get(HOME).expect(200);
-            return assertThat(browser.text("#diagram")).contains("kept at home", "cache hit");
-          });
+      browser.eventually(() -> {
+        a.get(HOME).expect(200);
+        return assertThat(browser.text("#diagram")).contains("kept at home", "cache hit");
+      });
       clusters.stop("b");
       browser.awaitText("#change-log", "Peer b is down.");
       browser.assertAccessible();

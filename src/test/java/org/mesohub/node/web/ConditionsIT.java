@@ -92,7 +92,8 @@ class ConditionsIT {
     String request =
         """
         {"units":"english","selection":{"networks":["own"],
-         "where":[{"variable":"air_temperature","op":"LE","values":["31"]}]}}""";
+         "where":[{"variable":"air_temperature","op":"LE","values":["31"]}]}}\
+        """;
 
     assertThat(http.send(http.json("Latest", request)).expect(200).text())
         .contains("2020-01-01")
@@ -184,12 +185,8 @@ class ConditionsIT {
             .toList();
     List<String> latest =
         List.of(",S0,", ",S1,", ",S2,").stream()
-            .map(
-                id ->
-                    expected.stream()
-                        .filter(row -> row.contains(id))
-                        .reduce((a, b) -> b)
-                        .orElseThrow())
+            .map(id ->
+                expected.stream().filter(row -> row.contains(id)).reduce((a, b) -> b).orElseThrow())
             .toList();
 
     assertThat(expected).hasSizeBetween(50, 500);

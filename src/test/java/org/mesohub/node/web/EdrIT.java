@@ -245,12 +245,11 @@ class EdrIT {
     HttpProbe.Reply reply = http.get(ALL + "/locations/SHIP?f=GeoJSON").expect(200);
     assertThat(reply.header("content-type")).isEqualTo("application/geo+json");
     assertThat(objects(new JsonObject(reply.text()), "features"))
-        .extracting(
-            one ->
-                one.getJsonObject("geometry").getJsonArray("coordinates")
-                    + one.getJsonObject("properties").getString("datetime")
-                    + " "
-                    + one.getJsonObject("properties").getDouble("air_temperature"))
+        .extracting(one ->
+            one.getJsonObject("geometry").getJsonArray("coordinates")
+                + one.getJsonObject("properties").getString("datetime")
+                + " "
+                + one.getJsonObject("properties").getDouble("air_temperature"))
         .containsExactly("[10.0,50.0]" + FIRST + " 10.0", "[20.0,60.0]" + SECOND + " 15.0");
   }
 

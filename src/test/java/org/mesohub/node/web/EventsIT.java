@@ -101,25 +101,20 @@ class EventsIT {
                 SocketAddress.inetSocketAddress(node.port(), "127.0.0.1"),
                 ObservationServiceGrpcClient.Follow));
     call.response()
-        .onSuccess(
-            answer ->
-                answer.handler(
-                    message -> {
-                      heard.computeIfAbsent("commit", none -> message.getHeader().getCommit());
-                      ColumnBatch batch = message.getBatch();
-                      batch
-                          .getColumnsList()
-                          .forEach(
-                              cells ->
-                                  cells.getDictionaryList().forEach(text -> heard.put(text, 0L)));
-                      for (int row = 0; row < batch.getRows(); row++) {
-                        heard.merge(
-                            batch.getStations(batch.getStation(row)).getId(), 1L, Long::sum);
-                      }
-                      if (message.hasEnd()) {
-                        ended.tryComplete();
-                      }
-                    }))
+        .onSuccess(answer ->
+            answer.handler(message -> {
+              heard.computeIfAbsent("commit", none -> message.getHeader().getCommit());
+              ColumnBatch batch = message.getBatch();
+              batch
+                  .getColumnsList()
+                  .forEach(cells -> cells.getDictionaryList().forEach(text -> heard.put(text, 0L)));
+              for (int row = 0; row < batch.getRows(); row++) {
+                heard.merge(batch.getStations(batch.getStation(row)).getId(), 1L, Long::sum);
+              }
+              if (message.hasEnd()) {
+                ended.tryComplete();
+              }
+            }))
         .onFailure(ended::tryFail);
     call.end(
         FollowRequest.newBuilder()
@@ -164,14 +159,13 @@ class EventsIT {
     try (var node = new NodeFixture(folder)) {
       node.put(row("1", "KSLC", "2018-03-16T22:00:00Z", "50.0"));
       var heard =
-          CompletableFuture.supplyAsync(
-              () -> {
-                try {
-                  return follow(vertx, node, 1_000);
-                } catch (Exception e) {
-                  throw new IllegalStateException(e);
-                }
-              });
+          CompletableFuture.supplyAsync(() -> {
+            try {
+              return follow(vertx, node, 1_000);
+            } catch (Exception e) {
+              throw new IllegalStateException(e);
+            }
+          });
       for (int minute = 10; !heard.isDone(); minute++) {
         node.put(row("1", "KPVU", "2018-03-16T22:" + minute + ":00Z", "32.0"));
         Thread.sleep(1_000);

@@ -379,10 +379,9 @@ class FederatedStatisticsIT {
         .setOrigin("here")
         .addPath("here");
 
-    assertThatThrownBy(
-            () ->
-                NodeFixture.await(
-                    near.call(FederationServiceGrpcClient.Ask, List.of(question.build()))))
+    assertThatThrownBy(() ->
+            NodeFixture.await(
+                near.call(FederationServiceGrpcClient.Ask, List.of(question.build()))))
         .hasMessageContaining("a network that its path may not read");
     assertThat(csv(here, "station=A1&" + DAILY)).doesNotContain("secret").contains("a,A1");
   }

@@ -73,7 +73,8 @@ class FederatedViewIT {
         alerts:
           - {name: quiet, when: silent, scope: all, webhook: '%1$s'}
           - {name: warm, when: 'air_temperature > -50', networks: [agro], webhook: '%1$s'}
-          - {name: odd, when: suspect, webhook: '%1$s'}"""
+          - {name: odd, when: suspect, webhook: '%1$s'}\
+        """
             .formatted(hook.url()));
     start(
         "portal",
@@ -249,11 +250,10 @@ class FederatedViewIT {
 
   private static void assertLabIsUnavailable() {
     stations("hub", ALL)
-        .forEach(
-            (id, row) ->
-                assertThat(row.getString("state").equals("unavailable"))
-                    .as(id)
-                    .isEqualTo(place(id)[0].equals("lab")));
+        .forEach((id, row) ->
+            assertThat(row.getString("state").equals("unavailable"))
+                .as(id)
+                .isEqualTo(place(id)[0].equals("lab")));
     var http = new HttpProbe(nodes.get("hub").port());
     assertThat(http.get("/overview.csv?scope=all").expect(200).header("mesohub-incomplete"))
         .contains("lab");
@@ -264,11 +264,10 @@ class FederatedViewIT {
 
   private static void assertEqualsWhole() {
     Map<String, JsonObject> federated = stations("hub", ALL);
-    federated.forEach(
-        (id, row) -> {
-          assertThat(row.remove("cluster")).as(id).isEqualTo(place(id)[0]);
-          row.put("network", row.getString("network").replace("@farm", ""));
-        });
+    federated.forEach((id, row) -> {
+      assertThat(row.remove("cluster")).as(id).isEqualTo(place(id)[0]);
+      row.put("network", row.getString("network").replace("@farm", ""));
+    });
     assertThat(federated).containsExactlyInAnyOrderEntriesOf(stations("whole", "wait=60"));
   }
 

@@ -141,13 +141,12 @@ class HeldInterfacesIT {
             8.0,
             "11:03Z 11:18Z",
             7.4)
-        .forEach(
-            (range, mean) -> {
-              String from = "2024-07-01T" + range.substring(0, 6);
-              String to = "2024-07-01T" + range.substring(7);
-              assertMeans(statistic("mean", stats + "hour&from=" + from + "&to=" + to), mean);
-              assertMeans(means("ends", hourly + "&time>=" + from + "&time<" + to), mean);
-            });
+        .forEach((range, mean) -> {
+          String from = "2024-07-01T" + range.substring(0, 6);
+          String to = "2024-07-01T" + range.substring(7);
+          assertMeans(statistic("mean", stats + "hour&from=" + from + "&to=" + to), mean);
+          assertMeans(means("ends", hourly + "&time>=" + from + "&time<" + to), mean);
+        });
 
     double[] days = {(5 * 2 + 60 * 14 + 60 * 3 + 10 * 9) / 135.0, (30 * 9 + 60 * 6) / 90.0};
     assertMeans(means("ends", DAILY_MEAN), days);

@@ -134,12 +134,11 @@ class HttpClientsIT {
   void theLatestValueIsFoundWhereANewerRowLacksIt() throws Exception {
     JsonObject answer = new JsonObject(text("/v2/stations/latest?state=ut&vars=air_temp"));
     assertThat(answer.getJsonArray("STATION"))
-        .extracting(
-            one ->
-                ((JsonObject) one)
-                    .getJsonObject("OBSERVATIONS")
-                    .getJsonObject("air_temp_value_1")
-                    .encode())
+        .extracting(one ->
+            ((JsonObject) one)
+                .getJsonObject("OBSERVATIONS")
+                .getJsonObject("air_temp_value_1")
+                .encode())
         .containsExactly(
             "{\"value\":10.0,\"date_time\":\"2018-03-16T22:20:00Z\"}",
             "{\"value\":9.0,\"date_time\":\"2018-03-16T22:25:00Z\"}");

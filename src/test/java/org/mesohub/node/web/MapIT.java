@@ -134,11 +134,10 @@ class MapIT {
                   "[...document.querySelectorAll('#station .plot h2')].map(h => h.innerText)"))
           .isEqualTo("Temperature °C,Wind m/s,Pressure hPa");
       // A plot is drawn once it has been laid out.
-      browser.eventually(
-          () ->
-              assertThat(Integer.parseInt(browser.value(columnsWithCurve())))
-                  .as("pixels from left to right of ten hours' curve in a plot of a day")
-                  .isBetween(180, 250));
+      browser.eventually(() ->
+          assertThat(Integer.parseInt(browser.value(columnsWithCurve())))
+              .as("pixels from left to right of ten hours' curve in a plot of a day")
+              .isBetween(180, 250));
       browser.hover("#station .plot .u-over");
       browser.awaitText("#station .u-legend", "2018-03-16 05:10", "5 °C"); // solar time
       assertThat(browser.complaints()).isEmpty();
@@ -172,13 +171,13 @@ class MapIT {
       String pixels =
           browser.value(
               """
-          import(document.querySelector('link[href$="/dots.js"]').href).then(({ drawDots }) => {
-            const c = new OffscreenCanvas(20, 10).getContext('2d');
-            const places = [0, 0, 5, 0, 9, 5, 0, 15, 5, 1, 15, 5];
-            drawDots(c, { width: 20, height: 10, ratio: 1 }, 2.7, places, ['rgb(200 10 20)', 'rgb(1 2 255)']);
-            return [0, 5, 9, 15].map((x) => c.getImageData(x, 5, 1, 1).data.join(' ')).join();
-          })
-          """);
+              import(document.querySelector('link[href$="/dots.js"]').href).then(({ drawDots }) => {
+                const c = new OffscreenCanvas(20, 10).getContext('2d');
+                const places = [0, 0, 5, 0, 9, 5, 0, 15, 5, 1, 15, 5];
+                drawDots(c, { width: 20, height: 10, ratio: 1 }, 2.7, places, ['rgb(200 10 20)', 'rgb(1 2 255)']);
+                return [0, 5, 9, 15].map((x) => c.getImageData(x, 5, 1, 1).data.join(' ')).join();
+              })
+              """);
       assertThat(pixels).isEqualTo("200 10 20 255,0 0 0 0,200 10 20 255,1 2 255 255");
       assertThat(browser.complaints()).isEmpty();
     }
@@ -289,12 +288,11 @@ class MapIT {
 
       live.put(
           (header + row.formatted("DEAD", now, 45, east, 7, 0)).getBytes(StandardCharsets.UTF_8));
-      browser.eventually(
-          () -> {
-            browser.value("document.dispatchEvent(new Event('visibilitychange'))");
-            browser.value("new Promise(done => setTimeout(done, 500))");
-            return assertThat(browser.text("#legend")).contains("Highest 7 DEAD", "32 of 32");
-          });
+      browser.eventually(() -> {
+        browser.value("document.dispatchEvent(new Event('visibilitychange'))");
+        browser.value("new Promise(done => setTimeout(done, 500))");
+        return assertThat(browser.text("#legend")).contains("Highest 7 DEAD", "32 of 32");
+      });
 
       browser.fill("#find", "grossglock");
       browser.until(
@@ -402,11 +400,10 @@ class MapIT {
 
   private static void awaitHint(Browser browser, String text) throws Exception {
     // The hint changes only when the mouse moves.
-    browser.eventually(
-        () -> {
-          browser.hover("#map");
-          return assertThat(browser.text("#hint")).isEqualTo(text);
-        });
+    browser.eventually(() -> {
+      browser.hover("#map");
+      return assertThat(browser.text("#hint")).isEqualTo(text);
+    });
   }
 
   @Test

@@ -188,13 +188,12 @@ class MovedStationIT {
 
   @Test
   void noResponseIsStale() {
-    before.forEach(
-        (path, old) -> {
-          String tag = old.header("etag");
-          var now = tag.isEmpty() ? http.get(path) : http.get(path, "if-none-match", tag);
-          assertThat(now.status()).as(path).isEqualTo(200);
-          assertThat(now.text()).as(path).isNotEqualTo(old.text());
-        });
+    before.forEach((path, old) -> {
+      String tag = old.header("etag");
+      var now = tag.isEmpty() ? http.get(path) : http.get(path, "if-none-match", tag);
+      assertThat(now.status()).as(path).isEqualTo(200);
+      assertThat(now.text()).as(path).isNotEqualTo(old.text());
+    });
   }
 
   @Test
@@ -378,12 +377,11 @@ class MovedStationIT {
   @Test
   void theMapShowsWhereAStationWas() {
     Map.of(FIRST, 40.5, SECOND, 38.5)
-        .forEach(
-            (time, latitude) -> {
-              var field = new JsonObject(text(MAP + time));
-              int roof = field.getJsonArray("station").getList().indexOf("ROOF");
-              assertThat(field.getJsonArray("latitude").getDouble(roof)).isEqualTo(latitude);
-            });
+        .forEach((time, latitude) -> {
+          var field = new JsonObject(text(MAP + time));
+          int roof = field.getJsonArray("station").getList().indexOf("ROOF");
+          assertThat(field.getJsonArray("latitude").getDouble(roof)).isEqualTo(latitude);
+        });
   }
 
   @Test
@@ -391,10 +389,9 @@ class MovedStationIT {
     for (String zone : List.of("station", "solar")) {
       String days = DAYS + "&zone=" + zone;
       Map.of("SHED", "&to=2024-06-02", "TWIN", "&from=2024-06-03")
-          .forEach(
-              (like, range) ->
-                  assertThat(text(days + range + "&station=ROOF"))
-                      .isEqualTo(text(days + range + "&station=" + like).replace(like, "ROOF")));
+          .forEach((like, range) ->
+              assertThat(text(days + range + "&station=ROOF"))
+                  .isEqualTo(text(days + range + "&station=" + like).replace(like, "ROOF")));
       assertThat(text(days + "&station=ROOF"))
           .isEqualTo(
               text(days + "&station=TWIN").replace("TWIN", "ROOF").replace(",,", ",zone_assumed,"));

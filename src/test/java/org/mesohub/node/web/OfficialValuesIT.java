@@ -208,7 +208,8 @@ class OfficialValuesIT {
         """
         FD 77 SU 99 ID 14 TR 56 GSL 270 TXx 35.5556 TNx 25.5556 TXn -8.8889 TNn -13.8889 DTR 8.5099 \
         Rx1day 35.052 Rx5day 96.266 SDII 9.1673 R10mm 32 R20mm 12 R30mm 3 PRCPTOT 898.398 CDD 12 CWD 5 \
-        R95p 0 R99p 0 WSDI 0 CSDI 0 TX90p 12.0548 TX10p 5.2055 TN90p 10.137 TN10p 7.1233 GDD10C 2141.3889"""
+        R95p 0 R99p 0 WSDI 0 CSDI 0 TX90p 12.0548 TX10p 5.2055 TN90p 10.137 TN10p 7.1233 GDD10C 2141.3889\
+        """
             .split(" ", -1);
 
     List<NamedCsvRecord> years =
@@ -249,12 +250,11 @@ class OfficialValuesIT {
     List<Double> highs =
         new JsonObject(http.get("/report.json?station=inmet/A601&month=2022-11").expect(200).text())
             .getJsonArray("parts").stream()
-                .map(
-                    day ->
-                        ((JsonObject) day)
-                            .getJsonObject("figures")
-                            .getJsonObject("TX")
-                            .getDouble("value"))
+                .map(day ->
+                    ((JsonObject) day)
+                        .getJsonObject("figures")
+                        .getJsonObject("TX")
+                        .getDouble("value"))
                 .toList();
     assertThat(highs).hasSize(30).contains(34.2).filteredOn(high -> high >= 30).hasSize(13);
     assertThat(downloadedHighs("day")).isEqualTo(highs);
@@ -287,11 +287,9 @@ class OfficialValuesIT {
         "",
         file.lines()
             .skip(1)
-            .map(
-                line ->
-                    line.replaceFirst(
-                        "(\\d+),(\\d+),(\\d+)(.*)(,[^,]*){2}",
-                        "agro,FALN,$1-$2-$3T23:59:00-08:00$4"))
+            .map(line ->
+                line.replaceFirst(
+                    "(\\d+),(\\d+),(\\d+)(.*)(,[^,]*){2}", "agro,FALN,$1-$2-$3T23:59:00-08:00$4"))
             .collect(Collectors.joining("\n", heading, "\n")));
     http.get("/indices.csv?network=agro&index=ETos").expect(400);
     var client = new NodeClient(node.port());

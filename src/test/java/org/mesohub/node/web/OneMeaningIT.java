@@ -224,24 +224,22 @@ class OneMeaningIT {
 
   private static Answer oracle(Question question, Map<Long, Double> values) {
     var days = new HashMap<String, List<Double>>();
-    values.forEach(
-        (time, value) -> {
-          String day = Instant.ofEpochSecond(time - (question.hourly ? 1 : 0)).toString();
-          days.computeIfAbsent(day.substring(0, 10), any -> new ArrayList<>()).add(value);
-        });
+    values.forEach((time, value) -> {
+      String day = Instant.ofEpochSecond(time - (question.hourly ? 1 : 0)).toString();
+      days.computeIfAbsent(day.substring(0, 10), any -> new ArrayList<>()).add(value);
+    });
     var answer = new Answer();
-    days.forEach(
-        (day, reports) -> {
-          double[] all = reports.stream().mapToDouble(x -> x).filter(Double::isFinite).toArray();
-          var summary = Arrays.stream(all).summaryStatistics();
-          answer.put(day, "min", summary.getMin());
-          answer.put(day, "max", summary.getMax());
-          answer.put(day, "count", all.length);
-          answer.put(day, "sum", Arrays.stream(all).filter(x -> x != TRACE).sum());
-          answer.put(
-              day, "mean", question.kind == Kind.DIRECTION ? direction(all) : summary.getAverage());
-          answer.put(day, "coverage", reports.size() / 24.0);
-        });
+    days.forEach((day, reports) -> {
+      double[] all = reports.stream().mapToDouble(x -> x).filter(Double::isFinite).toArray();
+      var summary = Arrays.stream(all).summaryStatistics();
+      answer.put(day, "min", summary.getMin());
+      answer.put(day, "max", summary.getMax());
+      answer.put(day, "count", all.length);
+      answer.put(day, "sum", Arrays.stream(all).filter(x -> x != TRACE).sum());
+      answer.put(
+          day, "mean", question.kind == Kind.DIRECTION ? direction(all) : summary.getAverage());
+      answer.put(day, "coverage", reports.size() / 24.0);
+    });
     return answer;
   }
 
@@ -264,11 +262,10 @@ class OneMeaningIT {
       values.keySet().removeIf(key -> !names.contains(key.substring(11)));
     }
     assertThat(actual.values.keySet()).isNotEmpty().isEqualTo(expected.keySet());
-    expected.forEach(
-        (key, value) ->
-            assertThat((double) actual.values.get(key))
-                .as("%s, %s", question, key)
-                .isCloseTo(value, within(tolerance)));
+    expected.forEach((key, value) ->
+        assertThat((double) actual.values.get(key))
+            .as("%s, %s", question, key)
+            .isCloseTo(value, within(tolerance)));
   }
 
   static Stream<Question> questions() {

@@ -77,13 +77,12 @@ class OverviewIT {
   private static String rows(
       String station, long age, long interval, int count, IntFunction<Object> cells) {
     return IntStream.range(0, count)
-        .mapToObj(
-            i ->
-                "%s,%s,%s\n"
-                    .formatted(
-                        station.replace('/', ','),
-                        NOW.minusSeconds(age + i * interval),
-                        cells.apply(i)))
+        .mapToObj(i ->
+            "%s,%s,%s\n"
+                .formatted(
+                    station.replace('/', ','),
+                    NOW.minusSeconds(age + i * interval),
+                    cells.apply(i)))
         .collect(Collectors.joining());
   }
 
@@ -140,13 +139,12 @@ class OverviewIT {
     edit("age/NEW", "'describe':{'name':'Peñón'}");
 
     assertThat(stations("network=age"))
-        .map(
-            row ->
-                tuple(
-                    row.getString("station"),
-                    row.getString("state"),
-                    row.getLong("age"),
-                    row.getLong("interval")))
+        .map(row ->
+            tuple(
+                row.getString("station"),
+                row.getString("state"),
+                row.getLong("age"),
+                row.getLong("interval")))
         .containsExactly(
             tuple("AHEAD", "silent", 2 * DAY, HOUR),
             tuple("WEEKS", "silent", 40 * DAY, 600L),
@@ -217,12 +215,9 @@ class OverviewIT {
         .containsExactly("[\"Flagged suspect: temperature\"]", "[]");
     edit("stuck/NOW", period + ",'flag':{'variable':'air_temperature','grade':'BAD'}");
     assertThat(stations("station=stuck/NOW"))
-        .map(
-            row ->
-                tuple(
-                    row.getString("state"),
-                    row.getValue("air_temperature"),
-                    row.getValue("today_max")))
+        .map(row ->
+            tuple(
+                row.getString("state"), row.getValue("air_temperature"), row.getValue("today_max")))
         .containsExactly(tuple("suspect", null, null));
   }
 

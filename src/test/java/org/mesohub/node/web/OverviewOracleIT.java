@@ -213,12 +213,11 @@ class OverviewOracleIT {
     }
     var last = new HashMap<String, Instant>();
     lines("/stats.ndjson?var=air_temperature&stat=last_time&every=all&qc=remove")
-        .forEach(
-            row ->
-                last.merge(
-                    row.getString("station"),
-                    row.getInstant("last_time"),
-                    (a, b) -> a.isAfter(b) ? a : b));
+        .forEach(row ->
+            last.merge(
+                row.getString("station"),
+                row.getInstant("last_time"),
+                (a, b) -> a.isAfter(b) ? a : b));
     List<JsonObject> stations = stations(overview());
     assertThat(stations).hasSize(STATIONS);
     for (JsonObject row : stations) {

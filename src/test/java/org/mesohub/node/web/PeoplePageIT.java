@@ -103,11 +103,10 @@ class PeoplePageIT {
       var atLab = new HttpProbe(lab.port());
       guest
           .browser()
-          .eventually(
-              () ->
-                  assertThat(atLab.get("/pages/stations?q=").text())
-                      .contains("MILL")
-                      .doesNotContain("TOP", "PARK"));
+          .eventually(() ->
+              assertThat(atLab.get("/pages/stations?q=").text())
+                  .contains("MILL")
+                  .doesNotContain("TOP", "PARK"));
       owner.press("What others see").sees("Temperature").press("Cancel");
       owner.press("Remove").press("Remove").press("Done").sees("valley anna None");
     }

@@ -294,13 +294,11 @@ class RebindingIT {
     return await(
         client
             .request(options)
-            .compose(
-                request ->
-                    request
-                        .send(body)
-                        .compose(
-                            response ->
-                                response.body().map(text -> response.statusCode() + " " + text))));
+            .compose(request ->
+                request
+                    .send(body)
+                    .compose(response ->
+                        response.body().map(text -> response.statusCode() + " " + text))));
   }
 
   private static String raw(int port, String head) throws IOException {

@@ -309,20 +309,19 @@ class ReportIT {
             "network,station,time,wind_speed[m/s],wind_speed_of_gust[m/s]," + RAIN + "/3600s\n");
     int noon = 13 * 24 + 12;
     Map.of(2020, 40, 2021, 0, 2022, 20, 2023, 60)
-        .forEach(
-            (year, amount) -> {
-              for (int hour = 1; hour <= 30 * 24; hour++) {
-                if (year % 2 == 0 || hour < noon + 2 || hour > noon + 3) {
-                  csv.append(
-                      "uni,STORM,%s,%d,%s,%d\n"
-                          .formatted(
-                              Instant.parse(year + "-06-01T00:00:00Z").plusSeconds(3_600L * hour),
-                              2 + hour % 3,
-                              year == 2023 && hour == noon ? "21" : "",
-                              hour == noon || hour == noon + 1 ? amount : hour == 5 ? 10 : 0));
-                }
-              }
-            });
+        .forEach((year, amount) -> {
+          for (int hour = 1; hour <= 30 * 24; hour++) {
+            if (year % 2 == 0 || hour < noon + 2 || hour > noon + 3) {
+              csv.append(
+                  "uni,STORM,%s,%d,%s,%d\n"
+                      .formatted(
+                          Instant.parse(year + "-06-01T00:00:00Z").plusSeconds(3_600L * hour),
+                          2 + hour % 3,
+                          year == 2023 && hour == noon ? "21" : "",
+                          hour == noon || hour == noon + 1 ? amount : hour == 5 ? 10 : 0));
+            }
+          }
+        });
     cli.ok("put -", csv.toString());
   }
 
@@ -357,11 +356,10 @@ class ReportIT {
       assertThat(book.getFirstSheet().read())
           .filteredOn(row -> row.getCellText(0).equals("Month"))
           .singleElement()
-          .satisfies(
-              row -> {
-                assertThat(row.getCell(1).asNumber()).isEqualByComparingTo("130");
-                assertThat(row.getCell(1).getDataFormatString()).endsWith("*");
-              });
+          .satisfies(row -> {
+            assertThat(row.getCell(1).asNumber()).isEqualByComparingTo("130");
+            assertThat(row.getCell(1).getDataFormatString()).endsWith("*");
+          });
     }
   }
 

@@ -277,16 +277,15 @@ class ReverseProxyIT {
   private NodeFixture member(Member self, List<Member> members, int consolePort) {
     List<String> items =
         members.stream()
-            .map(
-                one ->
-                    "{id: %s, number: %d, host: 127.0.0.1, discoveryPort: %d, busPort: %d, internalPort: %d, public: '%s'}"
-                        .formatted(
-                            one.id(),
-                            one.number(),
-                            one.discoveryPort(),
-                            one.busPort(),
-                            one.internalPort(),
-                            one.publicAddress()))
+            .map(one ->
+                "{id: %s, number: %d, host: 127.0.0.1, discoveryPort: %d, busPort: %d, internalPort: %d, public: '%s'}"
+                    .formatted(
+                        one.id(),
+                        one.number(),
+                        one.discoveryPort(),
+                        one.busPort(),
+                        one.internalPort(),
+                        one.publicAddress()))
             .toList();
     String yaml =
         """

@@ -53,11 +53,10 @@ class SampleOverviewIT {
 
   static LongStream ends() {
     return LongStream.range(0, 12)
-        .map(
-            i ->
-                Timestamps.parse("2027-01-01T00:10:00Z")
-                    + i * 61 * Day.MICROS / 2
-                    + i * Day.MICROS / 24);
+        .map(i ->
+            Timestamps.parse("2027-01-01T00:10:00Z")
+                + i * 61 * Day.MICROS / 2
+                + i * Day.MICROS / 24);
   }
 
   @ParameterizedTest

@@ -71,11 +71,10 @@ final class SiteOracle {
 
   private static byte[] file(List<Map<String, String>> rows, String headings) {
     return rows.stream()
-        .map(
-            row ->
-                List.of(headings.split(",", -1)).stream()
-                    .map(row::get)
-                    .collect(Collectors.joining(",")))
+        .map(row ->
+            List.of(headings.split(",", -1)).stream()
+                .map(row::get)
+                .collect(Collectors.joining(",")))
         .collect(Collectors.joining("\n", headings + "\n", "\n"))
         .getBytes(UTF_8);
   }

@@ -48,21 +48,21 @@ class StatedDefaultsIT {
       delimiter = '|',
       textBlock =
           """
-      station=MAST&var=temp                                               |
-      station=PORT&var=temp&stat=mean&every=hour                          |
-      station=PORT&var=temp&stat=mean&zone=UTC                            |
-      station=PORT&var=temp&stat=max&zone=station                         |
-      station=MAST&var=temp&every=year&from=2020-01-01&to=2020-12-31      | cut_at_end
-      station=MAST&var=temp&every=year&from=2020-01-01&to=2021-01-01      |
-      station=MAST&var=temp&every=month&from=2019-12-15                   | cut_at_start
-      station=MAST&var=temp&every=year&from=2019-10-01&to=2020-10-01&from-start |
-      station=MAST&var=temp&every=all&from=2020-01-01&to=2020-12-31       | last_day_excluded
-      station=MAST&var=temp&from=2020-01-30&to=2020-01-31                 |
-      station=PORT&var=temp&stat=days&where=temp%3E0C&zone=station        |
-      station=MAST&var=temp&stat=hdd&units=metric                         |
-      station=MAST&var=gust&stat=count&where=gust%3E15                    |
-      station=MAST&var=temp&stat=count&where=surface_air_pressure%3E1020  |
-      """)
+          station=MAST&var=temp                                               |
+          station=PORT&var=temp&stat=mean&every=hour                          |
+          station=PORT&var=temp&stat=mean&zone=UTC                            |
+          station=PORT&var=temp&stat=max&zone=station                         |
+          station=MAST&var=temp&every=year&from=2020-01-01&to=2020-12-31      | cut_at_end
+          station=MAST&var=temp&every=year&from=2020-01-01&to=2021-01-01      |
+          station=MAST&var=temp&every=month&from=2019-12-15                   | cut_at_start
+          station=MAST&var=temp&every=year&from=2019-10-01&to=2020-10-01&from-start |
+          station=MAST&var=temp&every=all&from=2020-01-01&to=2020-12-31       | last_day_excluded
+          station=MAST&var=temp&from=2020-01-30&to=2020-01-31                 |
+          station=PORT&var=temp&stat=days&where=temp%3E0C&zone=station        |
+          station=MAST&var=temp&stat=hdd&units=metric                         |
+          station=MAST&var=gust&stat=count&where=gust%3E15                    |
+          station=MAST&var=temp&stat=count&where=surface_air_pressure%3E1020  |
+          """)
   void statisticsStateWhatTheyAssume(String query, String expected) {
     // The second response comes from the result cache.
     for (int repeat = 0; repeat < 2; repeat++) {
@@ -77,11 +77,11 @@ class StatedDefaultsIT {
       delimiter = '|',
       textBlock =
           """
-      /indices.csv?index=TXx&from=2020-06-15&to=2021                    | whole_period
-      /indices.csv?index=TXx&from=2020-01-01&to=2020-12-31&every=all    | last_day_excluded
-      /indices.csv?index=hot=count(TX%3E=90)                            |
-      /workbook.xlsx?from=2020-01-01&to=2020-01-31                      | last_day_excluded
-      """)
+          /indices.csv?index=TXx&from=2020-06-15&to=2021                    | whole_period
+          /indices.csv?index=TXx&from=2020-01-01&to=2020-12-31&every=all    | last_day_excluded
+          /indices.csv?index=hot=count(TX%3E=90)                            |
+          /workbook.xlsx?from=2020-01-01&to=2020-01-31                      | last_day_excluded
+          """)
   void indicesStateWhatTheyAssume(String url, String expected) {
     String header = http.get(url + "&station=MAST").expect(200).header("mesohub-notices");
     assertThat(CODE.matcher(header).results().map(one -> one.group(1)))

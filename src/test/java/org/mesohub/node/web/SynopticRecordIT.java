@@ -131,20 +131,18 @@ class SynopticRecordIT {
         hour -> "40,-105," + (hour == 25 ? 35 : 21));
 
     Map.of("EVE", "America/Denver", "SUN", "Etc/GMT+7")
-        .forEach(
-            (station, zone) -> {
-              String days = "vars=air_temp&start=20240701&end=20240702&stid=" + station;
-              for (String utc : List.of("", "&obtimezone=utc")) {
-                assertThat(column(statistics(days + utc).getJsonArray("air_temp_set_1"), "max"))
-                    .containsExactly(21.0, 35.0);
-              }
-              JsonArray local =
-                  statistics(days + "&obtimezone=local").getJsonArray("air_temp_set_1");
-              assertThat(column(local, "max")).containsExactly(35.0, 21.0);
-              assertThat(local.getJsonObject(0).getJsonObject("time_period").getString("timezone"))
-                  .isEqualTo(zone)
-                  .isEqualTo(get("metadata?stid=" + station).station().getString("TIMEZONE"));
-            });
+        .forEach((station, zone) -> {
+          String days = "vars=air_temp&start=20240701&end=20240702&stid=" + station;
+          for (String utc : List.of("", "&obtimezone=utc")) {
+            assertThat(column(statistics(days + utc).getJsonArray("air_temp_set_1"), "max"))
+                .containsExactly(21.0, 35.0);
+          }
+          JsonArray local = statistics(days + "&obtimezone=local").getJsonArray("air_temp_set_1");
+          assertThat(column(local, "max")).containsExactly(35.0, 21.0);
+          assertThat(local.getJsonObject(0).getJsonObject("time_period").getString("timezone"))
+              .isEqualTo(zone)
+              .isEqualTo(get("metadata?stid=" + station).station().getString("TIMEZONE"));
+        });
   }
 
   @Test

@@ -87,15 +87,14 @@ class SynopticServicesIT {
 
   private static String hourly(String station, int first, int last, IntFunction<String> cells) {
     return IntStream.rangeClosed(first, last)
-        .mapToObj(
-            hour ->
-                "8,"
-                    + station
-                    + ","
-                    + MIDNIGHT.plusSeconds(hour * 3_600L)
-                    + ","
-                    + cells.apply(hour)
-                    + "\n")
+        .mapToObj(hour ->
+            "8,"
+                + station
+                + ","
+                + MIDNIGHT.plusSeconds(hour * 3_600L)
+                + ","
+                + cells.apply(hour)
+                + "\n")
         .collect(Collectors.joining());
   }
 

@@ -57,14 +57,13 @@ class TilesIT {
   private static List<String> answers(NodeFixture node) {
     var http = new HttpProbe(node.port(), HttpClient.newHttpClient());
     return QUERIES.stream()
-        .map(
-            query ->
-                TABLE
-                    + query
-                        .replace("\"", "%22")
-                        .replace(">", "%3E")
-                        .replace("<", "%3C")
-                        .replace("|", "%7C"))
+        .map(query ->
+            TABLE
+                + query
+                    .replace("\"", "%22")
+                    .replace(">", "%3E")
+                    .replace("<", "%3C")
+                    .replace("|", "%7C"))
         .map(path -> http.get(path, "Cache-Control", "no-cache").expect(200).text())
         .toList();
   }
@@ -113,10 +112,9 @@ class TilesIT {
       both.forEach(node -> node.put(late.getBytes(StandardCharsets.UTF_8)));
       compareUntilBuilt(tiled, plain);
 
-      both.forEach(
-          node ->
-              new NodeClient(node.port())
-                  .mesohub("delete", "--station", "S1", "--to", "2015-01-20", "--yes"));
+      both.forEach(node ->
+          new NodeClient(node.port())
+              .mesohub("delete", "--station", "S1", "--to", "2015-01-20", "--yes"));
       compareUntilBuilt(tiled, plain);
 
       List.of(plain, clusters.at("peer"))

@@ -133,13 +133,12 @@ class VisitorIT {
   private static double figure(User user, String label, String unit) throws Exception {
     Pattern pattern = Pattern.compile(label + " (?:[A-Z]+ )?([−\\d.]+) " + unit);
     return user.browser()
-        .eventually(
-            () -> {
-              String text = user.text();
-              Matcher found = pattern.matcher(text);
-              assertThat(found.find()).as("%s in %s", pattern, text).isTrue();
-              return Double.parseDouble(found.group(1).replace('−', '-'));
-            });
+        .eventually(() -> {
+          String text = user.text();
+          Matcher found = pattern.matcher(text);
+          assertThat(found.find()).as("%s in %s", pattern, text).isTrue();
+          return Double.parseDouble(found.group(1).replace('−', '-'));
+        });
   }
 
   private static double celsius(double fahrenheit) {

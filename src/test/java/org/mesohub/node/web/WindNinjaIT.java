@@ -109,24 +109,22 @@ class WindNinjaIT {
 
   /** As a proxy does that knows one host. */
   private static void lead(Vertx vertx, NetSocket client, int port) {
-    client.handler(
-        asked -> {
-          if (!asked.toString().startsWith("CONNECT " + HOST + ":443 ")) {
-            client.end(Buffer.buffer("HTTP/1.1 403 Forbidden\r\n\r\n"));
-            return;
-          }
-          client.pause();
-          vertx
-              .createNetClient()
-              .connect(port, "127.0.0.1")
-              .onSuccess(
-                  node -> {
-                    client.write("HTTP/1.1 200 OK\r\n\r\n");
-                    client.pipeTo(node);
-                    node.pipeTo(client);
-                  })
-              .onFailure(failure -> client.close());
-        });
+    client.handler(asked -> {
+      if (!asked.toString().startsWith("CONNECT " + HOST + ":443 ")) {
+        client.end(Buffer.buffer("HTTP/1.1 403 Forbidden\r\n\r\n"));
+        return;
+      }
+      client.pause();
+      vertx
+          .createNetClient()
+          .connect(port, "127.0.0.1")
+          .onSuccess(node -> {
+            client.write("HTTP/1.1 200 OK\r\n\r\n");
+            client.pipeTo(node);
+            node.pipeTo(client);
+          })
+          .onFailure(failure -> client.close());
+    });
   }
 
   /** A hill beside the airport of Salt Lake City, cells of 250 m. */

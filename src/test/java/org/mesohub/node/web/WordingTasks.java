@@ -99,7 +99,8 @@ record WordingTasks(User user) {
           await fetched('stats.json');
           await fetched('pages/session');
           return '';
-        })"""
+        })\
+        """
             .formatted(Json.encode(header)));
     assertThat(browser.text("#read-warnings"))
         .contains("Stations of Gärten 100% may be missing", "see the Cluster page.")

@@ -35,12 +35,11 @@ record WorkbookTasks(ManagedNode node) {
 
       user.choose("Whole network", "Vlinder").press("Download csv");
       user.browser()
-          .eventually(
-              () ->
-                  assertThat(node.folder.resolve("mesohub.csv"))
-                      .content()
-                      .contains("vlinder01", "vlinder28")
-                      .doesNotContain("A601"));
+          .eventually(() ->
+              assertThat(node.folder.resolve("mesohub.csv"))
+                  .content()
+                  .contains("vlinder01", "vlinder28")
+                  .doesNotContain("A601"));
       user.look("workbook");
     }
   }
@@ -48,14 +47,13 @@ record WorkbookTasks(ManagedNode node) {
   private List<Row> download(User form, String name) throws Exception {
     form.press("Download workbook").sees(name);
     return form.browser()
-        .eventually(
-            () -> {
-              assertThat(node.folder.resolve(name)).isNotEmptyFile();
+        .eventually(() -> {
+          assertThat(node.folder.resolve(name)).isNotEmptyFile();
 
-              try (var book = new ReadableWorkbook(node.folder.resolve(name).toFile())) {
-                return book.getFirstSheet().read();
-              }
-            });
+          try (var book = new ReadableWorkbook(node.folder.resolve(name).toFile())) {
+            return book.getFirstSheet().read();
+          }
+        });
   }
 
   private static DoubleStream column(List<Row> rows, int index) {

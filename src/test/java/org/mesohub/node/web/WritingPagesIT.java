@@ -63,7 +63,8 @@ class WritingPagesIT {
           }
         }
         return accepted.size;
-      })('%s', 'own')""";
+      })('%s', 'own')\
+      """;
 
   @RegisterExtension static final Chromium CHROMIUM = new Chromium();
   @TempDir static Path folder;
@@ -132,9 +133,8 @@ class WritingPagesIT {
     other.start();
     try (Browser browser = CHROMIUM.newBrowser()) {
       browser.open("http://127.0.0.1:" + other.getAddress().getPort() + "/");
-      browser.eventually(
-          () ->
-              assertThat(browser.complaints()).anyMatch(text -> text.contains("frame-ancestors")));
+      browser.eventually(() ->
+          assertThat(browser.complaints()).anyMatch(text -> text.contains("frame-ancestors")));
       assertThat(browser.value(WRITES.formatted(root(node)))).isEqualTo("0");
       assertThat(commit(node)).isEqualTo(before);
 

@@ -203,27 +203,24 @@ final class HttpProbes {
         }
       }
     }
-    VALUES.forEach(
-        (kind, value) -> {
-          probes.add(probe(kind + " as the query", path + "?" + value, "", false));
-          if (route.contains("{")) {
-            probes.add(
-                probe(kind + " in the path", route.replaceFirst("\\{\\w+}", value), "", false));
-          }
-          for (Parameter parameter : parameters) {
-            String label = kind + " in " + parameter.name;
-            if (parameter.place.equals("query")) {
-              probes.add(probe(label, with(first, parameter.name, value), "", false));
-            } else if (parameter.place.equals("header")) {
-              probes.add(probe(label, first, parameter.name + ": " + value + "\r\n", false));
-            }
-          }
-        });
+    VALUES.forEach((kind, value) -> {
+      probes.add(probe(kind + " as the query", path + "?" + value, "", false));
+      if (route.contains("{")) {
+        probes.add(probe(kind + " in the path", route.replaceFirst("\\{\\w+}", value), "", false));
+      }
+      for (Parameter parameter : parameters) {
+        String label = kind + " in " + parameter.name;
+        if (parameter.place.equals("query")) {
+          probes.add(probe(label, with(first, parameter.name, value), "", false));
+        } else if (parameter.place.equals("header")) {
+          probes.add(probe(label, first, parameter.name + ": " + value + "\r\n", false));
+        }
+      }
+    });
     probes.add(probe("conditions", first + "&" + list("&", i -> "x" + i + "=1"), "", false));
     if (takesBody) {
-      BODIES.forEach(
-          (kind, body) ->
-              probes.add(new Probe(kind, first, "", () -> body.getBytes(UTF_8), false)));
+      BODIES.forEach((kind, body) ->
+          probes.add(new Probe(kind, first, "", () -> body.getBytes(UTF_8), false)));
     }
     return probes;
   }

@@ -126,14 +126,12 @@ final class MessageProbes {
               ? framed(field(first, ByteString.EMPTY))
               : ByteString.EMPTY;
       values(path.get(path.size() - 1))
-          .forEach(
-              (kind, value) ->
-                  probes.add(
-                      binary(
-                          kind + " in " + name,
-                          head,
-                          () ->
-                              opening.concat(framed(ordinary.concat(nested(path, value.get())))))));
+          .forEach((kind, value) ->
+              probes.add(
+                  binary(
+                      kind + " in " + name,
+                      head,
+                      () -> opening.concat(framed(ordinary.concat(nested(path, value.get())))))));
       if (path.size() == 1 && path.get(0).isRepeated() && isMessage(path.get(0))) {
         String entries = "{},".repeat(JSON_BYTES / 3);
         probes.add(json("wide JSON in " + name, head, "{\"" + name + "\":[" + entries + "{}]}"));
@@ -199,14 +197,13 @@ final class MessageProbes {
     if (isDelimited(field)) {
       return field(field, ByteString.copyFromUtf8("x" + number));
     }
-    return written(
-        out -> {
-          switch (field.getLiteType().getWireType()) {
-            case WireFormat.WIRETYPE_FIXED64 -> out.writeDouble(field.getNumber(), number);
-            case WireFormat.WIRETYPE_FIXED32 -> out.writeFloat(field.getNumber(), (float) number);
-            default -> out.writeInt32(field.getNumber(), number);
-          }
-        });
+    return written(out -> {
+      switch (field.getLiteType().getWireType()) {
+        case WireFormat.WIRETYPE_FIXED64 -> out.writeDouble(field.getNumber(), number);
+        case WireFormat.WIRETYPE_FIXED32 -> out.writeFloat(field.getNumber(), (float) number);
+        default -> out.writeInt32(field.getNumber(), number);
+      }
+    });
   }
 
   /** Puts the serialized last field of a path into the messages that lead to it. */

@@ -111,16 +111,15 @@ class DisclosureTest {
         String reason = DisclosureOracle.reason("why", isPublic, change instanceof Change.Rule);
         Optional<Edit> expected =
             expected(oracle, change, isPublic)
-                .map(
-                    kept ->
-                        new Edit(
-                            KEY,
-                            period,
-                            kept,
-                            reason,
-                            new Stamp("b", "", 3, 4, "", ""),
-                            index,
-                            isPublic));
+                .map(kept ->
+                    new Edit(
+                        KEY,
+                        period,
+                        kept,
+                        reason,
+                        new Stamp("b", "", 3, 4, "", ""),
+                        index,
+                        isPublic));
         assertThat(disclosure.edit(edit)).as("seed %d, %s", seed, edit).isEqualTo(expected);
         assertThat(expected.flatMap(disclosure::edit))
             .as("twice, seed %d", seed)

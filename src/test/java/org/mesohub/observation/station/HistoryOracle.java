@@ -79,12 +79,11 @@ record HistoryOracle(List<Stretch> periods, List<Note> notes) {
 
   private Map<String, String> fields(Facts old, Update update) {
     var fields = new HashMap<>(old.fields);
-    update.fields.forEach(
-        (name, text) -> {
-          if (changes(old, name, text) && !(update.keepsHistory && isKept(old, name, update))) {
-            fields.put(name, text);
-          }
-        });
+    update.fields.forEach((name, text) -> {
+      if (changes(old, name, text) && !(update.keepsHistory && isKept(old, name, update))) {
+        fields.put(name, text);
+      }
+    });
     fields.keySet().removeAll(update.cleared);
     return fields;
   }
@@ -116,14 +115,13 @@ record HistoryOracle(List<Stretch> periods, List<Note> notes) {
       boolean keepsHistory) {
     Map<String, String> known = part.apply(old);
     var texts = new HashMap<>(known);
-    update.forEach(
-        (key, text) -> {
-          if (!(keepsHistory
-              && known.containsKey(key)
-              && varies(facts -> part.apply(facts).getOrDefault(key, "")))) {
-            texts.put(key, text);
-          }
-        });
+    update.forEach((key, text) -> {
+      if (!(keepsHistory
+          && known.containsKey(key)
+          && varies(facts -> part.apply(facts).getOrDefault(key, "")))) {
+        texts.put(key, text);
+      }
+    });
     texts.values().removeIf(String::isEmpty);
     return texts;
   }
@@ -139,13 +137,12 @@ record HistoryOracle(List<Stretch> periods, List<Note> notes) {
       return sensors;
     }
     var next = new ArrayList<>(sensors);
-    next.removeIf(
-        old ->
-            old.variable.equals(added.variable)
-                && (old.height.isEmpty()
-                    || added.height.isEmpty()
-                    || areEqualNumbers(old.height, added.height)
-                    || (!added.serial.isEmpty() && added.serial.equals(old.serial))));
+    next.removeIf(old ->
+        old.variable.equals(added.variable)
+            && (old.height.isEmpty()
+                || added.height.isEmpty()
+                || areEqualNumbers(old.height, added.height)
+                || (!added.serial.isEmpty() && added.serial.equals(old.serial))));
     if (!(added.height + added.model + added.serial).isEmpty()) {
       next.add(added);
     }

@@ -117,20 +117,19 @@ class CourierTest {
     int port =
         vertx
             .createNetServer()
-            .connectHandler(
-                socket -> {
-                  socket.handler(
-                      RecordParser.newDelimited(
-                          "\r\n",
-                          line -> {
-                            received.add(line.toString());
-                            String reply = replies.get(line.toString().split(" ", 2)[0]);
-                            if (reply != null) {
-                              socket.write(reply + "\r\n");
-                            }
-                          }));
-                  socket.write("220 test ESMTP\r\n");
-                })
+            .connectHandler(socket -> {
+              socket.handler(
+                  RecordParser.newDelimited(
+                      "\r\n",
+                      line -> {
+                        received.add(line.toString());
+                        String reply = replies.get(line.toString().split(" ", 2)[0]);
+                        if (reply != null) {
+                          socket.write(reply + "\r\n");
+                        }
+                      }));
+              socket.write("220 test ESMTP\r\n");
+            })
             .listen(0, "127.0.0.1")
             .await()
             .actualPort();
@@ -168,19 +167,15 @@ class CourierTest {
     int port =
         vertx
             .createHttpServer()
-            .requestHandler(
-                request -> {
-                  received.add(
-                      "%s %s %s"
-                          .formatted(
-                              request.method(),
-                              request.uri(),
-                              request.getHeader("Proxy-Authorization")));
-                  request
-                      .response()
-                      .setStatusCode(request.uri().contains(":443") ? 403 : 200)
-                      .end();
-                })
+            .requestHandler(request -> {
+              received.add(
+                  "%s %s %s"
+                      .formatted(
+                          request.method(),
+                          request.uri(),
+                          request.getHeader("Proxy-Authorization")));
+              request.response().setStatusCode(request.uri().contains(":443") ? 403 : 200).end();
+            })
             .listen(0, "127.0.0.1")
             .await()
             .actualPort();

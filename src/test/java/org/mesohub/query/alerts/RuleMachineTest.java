@@ -103,27 +103,26 @@ class RuleMachineTest {
     RuleMachine.Facts facts() {
       var stations = new ArrayList<Health>();
       var readings = new HashMap<StationKey, Reading>();
-      rows.forEach(
-          (id, series) -> {
-            var key = new StationKey("n", id);
-            var health =
-                new Health(
-                    key,
-                    "",
-                    series.lastKey(),
-                    intervals.getOrDefault(id, 5 * MINUTE),
-                    findings.get(id),
-                    down.contains(peer),
-                    peer,
-                    series.lastKey(),
-                    maintenanceEnd,
-                    "",
-                    0,
-                    null,
-                    noticed,
-                    GaugeRecord.NONE);
-            stations.add(health);
-          });
+      rows.forEach((id, series) -> {
+        var key = new StationKey("n", id);
+        var health =
+            new Health(
+                key,
+                "",
+                series.lastKey(),
+                intervals.getOrDefault(id, 5 * MINUTE),
+                findings.get(id),
+                down.contains(peer),
+                peer,
+                series.lastKey(),
+                maintenanceEnd,
+                "",
+                0,
+                null,
+                noticed,
+                GaugeRecord.NONE);
+        stations.add(health);
+      });
       var position = machine.position(rule, ledger, stations, currentId, now);
       for (Health health : rule.condition() == null ? List.<Health>of() : stations) {
         StationKey key = health.station();

@@ -58,10 +58,9 @@ class RuleSetTest {
             rule("a"), NetworkScope.of(Set.of("hills@farm")),
             rule("a").toBuilder().addAllNetworks(both.networks()).build(), both,
             rule("a").toBuilder().addStations("hills@farm/A").build(), both)
-        .forEach(
-            (asked, scope) ->
-                assertThatThrownBy(() -> RuleSet.withoutRemote(scope, asked, Set.of()))
-                    .hasMessageContaining("a partner stores hills@farm,"));
+        .forEach((asked, scope) ->
+            assertThatThrownBy(() -> RuleSet.withoutRemote(scope, asked, Set.of()))
+                .hasMessageContaining("a partner stores hills@farm,"));
   }
 
   @ParameterizedTest

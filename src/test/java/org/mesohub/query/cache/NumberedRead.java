@@ -97,25 +97,23 @@ final class NumberedRead {
 
     @Override
     public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-      return gate.compose(
-          open -> {
-            if (next >= failAt) {
-              return Future.failedFuture(new IllegalStateException("failed at " + failAt));
-            }
-            if (next >= rows) {
-              return Future.succeededFuture(null);
-            }
-            int count = Math.min(BATCH_ROWS, rows - next);
-            var times = new long[count];
-            for (int i = 0; i < count; i++) {
-              times[i] = next++;
-            }
-            var batch =
-                new ObservationBatch(
-                    count, List.of(new StationKey("1", "A")), new int[count], times, List.of());
-            return Future.succeededFuture(
-                encode.apply(new AnswerBatch(batch, null, List.of(), null)));
-          });
+      return gate.compose(open -> {
+        if (next >= failAt) {
+          return Future.failedFuture(new IllegalStateException("failed at " + failAt));
+        }
+        if (next >= rows) {
+          return Future.succeededFuture(null);
+        }
+        int count = Math.min(BATCH_ROWS, rows - next);
+        var times = new long[count];
+        for (int i = 0; i < count; i++) {
+          times[i] = next++;
+        }
+        var batch =
+            new ObservationBatch(
+                count, List.of(new StationKey("1", "A")), new int[count], times, List.of());
+        return Future.succeededFuture(encode.apply(new AnswerBatch(batch, null, List.of(), null)));
+      });
     }
 
     @Override

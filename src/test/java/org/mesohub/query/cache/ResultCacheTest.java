@@ -253,11 +253,10 @@ class ResultCacheTest {
     Promise<Void> done = Promise.promise();
     vertx
         .getOrCreateContext()
-        .runOnContext(
-            turn -> {
-              work.run();
-              done.complete();
-            });
+        .runOnContext(turn -> {
+          work.run();
+          done.complete();
+        });
     await(done.future());
   }
 

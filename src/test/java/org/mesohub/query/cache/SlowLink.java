@@ -33,14 +33,13 @@ final class SlowLink implements AutoCloseable {
     near.pause();
     onward
         .connect(to, "127.0.0.1")
-        .onSuccess(
-            far -> {
-              near.handler(far::write);
-              near.closeHandler(gone -> far.close());
-              far.handler(answer -> vertx.setTimer(1 + delayMillis, late -> near.write(answer)));
-              far.closeHandler(gone -> near.close());
-              near.resume();
-            })
+        .onSuccess(far -> {
+          near.handler(far::write);
+          near.closeHandler(gone -> far.close());
+          far.handler(answer -> vertx.setTimer(1 + delayMillis, late -> near.write(answer)));
+          far.closeHandler(gone -> near.close());
+          near.resume();
+        })
         .onFailure(gone -> near.close());
   }
 

@@ -32,22 +32,20 @@ class NoticesTest {
       assertThat(notices.with(List.of(OK)))
           .as("seed %d", seed)
           .singleElement()
-          .satisfies(
-              peer -> {
-                assertThat(peer.state()).isEqualTo(State.UNREACHABLE);
-                assertThat(peer.warnings()).containsExactly(WARNING);
-                assertThat(peer.rows()).isEqualTo(7);
-              });
+          .satisfies(peer -> {
+            assertThat(peer.state()).isEqualTo(State.UNREACHABLE);
+            assertThat(peer.warnings()).containsExactly(WARNING);
+            assertThat(peer.rows()).isEqualTo(7);
+          });
     }
   }
 
   @Test
   void aFailureThatWasSwallowedStillRefusesTheNextRead() {
     var notices =
-        new Notices(
-            failures -> {
-              throw new IllegalStateException(failures.get(0).cluster());
-            });
+        new Notices(failures -> {
+          throw new IllegalStateException(failures.get(0).cluster());
+        });
     assertThatIllegalStateException().isThrownBy(() -> notices.record(List.of(DOWN)));
 
     assertThatIllegalStateException()

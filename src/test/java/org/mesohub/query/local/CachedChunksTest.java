@@ -55,11 +55,10 @@ class CachedChunksTest {
     var summaries = new ArrayList<ChunkSummary>();
     for (int i = 0; i < CHUNKS; i++) {
       var encoder =
-          new ChunkEncoder(
-              chunk -> {
-                stored.put(chunk.summary().id(), chunk.bytes());
-                summaries.add(chunk.summary());
-              });
+          new ChunkEncoder(chunk -> {
+            stored.put(chunk.summary().id(), chunk.bytes());
+            summaries.add(chunk.summary());
+          });
       encoder.add(rows("S" + i, random));
       encoder.finish();
     }

@@ -20,13 +20,11 @@ class PinsTest {
 
   @Test
   void a_state_is_let_go_of_when_nothing_could_be_made_of_it_whatever_the_failure() {
-    assertThatThrownBy(
-            () ->
-                pins.pin(() -> state)
-                    .handTo(
-                        pinned -> {
-                          throw new OutOfMemoryError("in a test");
-                        }))
+    assertThatThrownBy(() ->
+            pins.pin(() -> state)
+                .handTo(pinned -> {
+                  throw new OutOfMemoryError("in a test");
+                }))
         .isInstanceOf(OutOfMemoryError.class);
     assertThat(pins.held()).isZero();
   }

@@ -30,16 +30,14 @@ class RetrievalTest {
               world.catalogue::linearizable);
       var delayNanos = new CompletableFuture<Long>();
 
-      vertx.runOnContext(
-          begin ->
-              retrieval
-                  .query(Query.of(Selection.ALL))
-                  .onFailure(delayNanos::completeExceptionally)
-                  .onSuccess(
-                      answer -> {
-                        delayNanos.complete(retrieval.queueDelayNanos());
-                        answer.close();
-                      }));
+      vertx.runOnContext(begin ->
+          retrieval
+              .query(Query.of(Selection.ALL))
+              .onFailure(delayNanos::completeExceptionally)
+              .onSuccess(answer -> {
+                delayNanos.complete(retrieval.queueDelayNanos());
+                answer.close();
+              }));
 
       assertThat(delayNanos.get(1, TimeUnit.MINUTES)).isPositive();
     } finally {

@@ -33,11 +33,10 @@ class CheckQueryTest {
       for (int i = 0; i < 20; i++) {
         var done = new CompletableFuture<Void>();
         Promise<CheckQuery.Result> result = Promise.promise();
-        vertx.runOnContext(
-            turn ->
-                query
-                    .start(context(silent, Caller.ANYBODY), HeapWorkspace::new, done)
-                    .onComplete(result));
+        vertx.runOnContext(turn ->
+            query
+                .start(context(silent, Caller.ANYBODY), HeapWorkspace::new, done)
+                .onComplete(result));
         assertThat(calls.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
 
         done.complete(null);
@@ -58,14 +57,13 @@ class CheckQueryTest {
     try {
       var calls = new Semaphore(0);
       var query = new CheckQuery(Query.of(Selection.ALL), ZoneOffset.UTC, false, 0);
-      vertx.runOnContext(
-          turn -> {
-            for (int i = 0; i < 8; i++) {
-              Caller guest = new Caller("guest" + i, Long.MAX_VALUE).within(NetworkScope.PUBLIC);
-              query.start(context(silent(new Semaphore(0)), guest), HeapWorkspace::new, done);
-            }
-            query.start(context(silent(calls), Caller.ANYBODY), HeapWorkspace::new, done);
-          });
+      vertx.runOnContext(turn -> {
+        for (int i = 0; i < 8; i++) {
+          Caller guest = new Caller("guest" + i, Long.MAX_VALUE).within(NetworkScope.PUBLIC);
+          query.start(context(silent(new Semaphore(0)), guest), HeapWorkspace::new, done);
+        }
+        query.start(context(silent(calls), Caller.ANYBODY), HeapWorkspace::new, done);
+      });
       assertThat(calls.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
     } finally {
       done.complete(null);

@@ -135,11 +135,10 @@ class CatalogueSimulationTest {
 
   private static List<String> names(DayEntry entry) {
     return entry.runs().stream()
-        .map(
-            run ->
-                run.body() instanceof RunRef.Body.Stored stored
-                    ? stored.manifest().hex()
-                    : ((RunRef.Body.Inline) run.body()).id().hex())
+        .map(run ->
+            run.body() instanceof RunRef.Body.Stored stored
+                ? stored.manifest().hex()
+                : ((RunRef.Body.Inline) run.body()).id().hex())
         .toList();
   }
 

@@ -81,14 +81,13 @@ class ObjectIndexTest {
             changes.replaceAll((id, change) -> new Change(change.commit(), null));
           }
         }
-        changes.forEach(
-            (id, change) -> {
-              if (change.object() == null) {
-                oracle.remove(id);
-              } else {
-                oracle.put(id, change.object());
-              }
-            });
+        changes.forEach((id, change) -> {
+          if (change.object() == null) {
+            oracle.remove(id);
+          } else {
+            oracle.put(id, change.object());
+          }
+        });
         root = index.with(root, changes, page -> stored.put(ChunkId.of(page), page));
         String where = "seed " + seed + " round " + round;
         var byDay = new TreeMap<String, StoredObject>();

@@ -139,11 +139,10 @@ class TokenWindowTest {
     open.stream()
         .sorted(Comparator.<TokenRecord>comparingInt(newer::get).thenComparing(newestFirst))
         .skip(keep)
-        .forEach(
-            r ->
-                all.put(
-                    r.getToken().getClient() + " " + r.getToken().getSequence(),
-                    r.toBuilder().setTimeUs(cut).build()));
+        .forEach(r ->
+            all.put(
+                r.getToken().getClient() + " " + r.getToken().getSequence(),
+                r.toBuilder().setTimeUs(cut).build()));
   }
 
   @Test

@@ -226,12 +226,11 @@ class AnswerMergeTest {
         end = from;
       }
       Map<StationKey, ResultRow> expected = new TreeMap<>();
-      told.rows.forEach(
-          row ->
-              expected.merge(
-                  row.key().station(),
-                  row,
-                  (a, b) -> a.key().timeMicros() > b.key().timeMicros() ? a : b));
+      told.rows.forEach(row ->
+          expected.merge(
+              row.key().station(),
+              row,
+              (a, b) -> a.key().timeMicros() > b.key().timeMicros() ? a : b));
       var latest = new ArrayList<ResultRow>();
       fold.latest().forEach(batch -> latest.addAll(ResultRow.of(batch)));
       assertThat(latest).as("seed %d", seed).isEqualTo(List.copyOf(expected.values()));
@@ -273,13 +272,11 @@ class AnswerMergeTest {
     return new Told(
         told.columns(),
         told.rows().stream()
-            .map(
-                row -> {
-                  Origin was = row.origin();
-                  var own =
-                      new Origin(was.commit(), "c" + cluster, 1, was.originTimeMicros(), "", "");
-                  return new ResultRow(row.key(), row.cells(), row.flags(), own);
-                })
+            .map(row -> {
+              Origin was = row.origin();
+              var own = new Origin(was.commit(), "c" + cluster, 1, was.originTimeMicros(), "", "");
+              return new ResultRow(row.key(), row.cells(), row.flags(), own);
+            })
             .toList(),
         true);
   }

@@ -210,14 +210,13 @@ class CorrectedKeysTest {
     }
     var rank = new VersionRank(owned);
     var resolved = new ArrayList<Map<Column, Object>>();
-    byKey.forEach(
-        (key, versions) -> {
-          Set<String> owners = rank.owners(key.station().network());
-          versions.sort((a, b) -> rank.compare(a.origin(), b.origin(), owners));
-          var cells = new TreeMap<Column, Object>();
-          versions.forEach(version -> OracleAdapter.lay(version.cells(), cells));
-          resolved.add(cells);
-        });
+    byKey.forEach((key, versions) -> {
+      Set<String> owners = rank.owners(key.station().network());
+      versions.sort((a, b) -> rank.compare(a.origin(), b.origin(), owners));
+      var cells = new TreeMap<Column, Object>();
+      versions.forEach(version -> OracleAdapter.lay(version.cells(), cells));
+      resolved.add(cells);
+    });
     assertThat(resolved)
         .as("versions, %s", what)
         .isEqualTo(oracle.rows(selection, Long.MAX_VALUE).stream().map(ResultRow::cells).toList());

@@ -48,25 +48,18 @@ final class OracleAdapter {
    */
   OracleAdapter(World world, Set<String> owned, BiPredicate<BoundingBox, StationKey> listed) {
     var versions = new ArrayList<Row>();
-    world.days.forEach(
-        (day, refs) ->
-            refs.forEach(ref -> world.of(ref, day).forEach(v -> versions.add(plain(v, ref)))));
+    world.days.forEach((day, refs) ->
+        refs.forEach(ref -> world.of(ref, day).forEach(v -> versions.add(plain(v, ref)))));
     List<QueryOracle.Deletion> deletions =
         world.tombstones.stream()
-            .map(
-                t ->
-                    new QueryOracle.Deletion(
-                        t.commit(), keys(t.range(), t.networks(), t.stations())))
+            .map(t ->
+                new QueryOracle.Deletion(t.commit(), keys(t.range(), t.networks(), t.stations())))
             .toList();
     List<Edit> edits =
         world.edits.stream()
-            .map(
-                e ->
-                    new Edit(
-                        e.stamp().commit(),
-                        plain(e.station()),
-                        plain(e.period()),
-                        plain(e.change())))
+            .map(e ->
+                new Edit(
+                    e.stamp().commit(), plain(e.station()), plain(e.period()), plain(e.change())))
             .toList();
     this.oracle = new QueryOracle(versions, deletions, edits, owned);
     this.listed = listed;
@@ -105,10 +98,9 @@ final class OracleAdapter {
   /** The rows with the origins of their newest versions. */
   List<ResultRow> stamped(List<ResultRow> rows, long asOf) {
     return rows.stream()
-        .map(
-            r ->
-                new ResultRow(
-                    r.key(), r.cells(), r.flags(), product(oracle.stamp(plain(r.key()), asOf))))
+        .map(r ->
+            new ResultRow(
+                r.key(), r.cells(), r.flags(), product(oracle.stamp(plain(r.key()), asOf))))
         .toList();
   }
 
@@ -253,13 +245,12 @@ final class OracleAdapter {
 
   private static List<ResultRow> results(List<Row> rows) {
     return rows.stream()
-        .map(
-            row ->
-                new ResultRow(
-                    product(row.key()),
-                    productCells(row.cells()),
-                    row.isEarly() ? 1 : 0,
-                    row.origin() == null ? null : product(row.origin())))
+        .map(row ->
+            new ResultRow(
+                product(row.key()),
+                productCells(row.cells()),
+                row.isEarly() ? 1 : 0,
+                row.origin() == null ? null : product(row.origin())))
         .toList();
   }
 

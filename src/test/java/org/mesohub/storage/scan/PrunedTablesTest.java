@@ -289,10 +289,9 @@ class PrunedTablesTest {
 
   @Test
   void renamedFlaggedAndAdjustedStations() throws IOException {
-    compare(
-        seed ->
-            (seed % 2 == 0 ? ties(seed) : new World(seed, 3, 800, World.MINUTE))
-                .curated((int) (seed % 3), (int) (2 + seed % 4 * 15)));
+    compare(seed ->
+        (seed % 2 == 0 ? ties(seed) : new World(seed, 3, 800, World.MINUTE))
+            .curated((int) (seed % 3), (int) (2 + seed % 4 * 15)));
   }
 
   private void compare(LongFunction<World> worlds) throws IOException {

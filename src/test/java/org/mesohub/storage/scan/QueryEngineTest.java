@@ -356,10 +356,9 @@ public class QueryEngineTest {
     var cells = new TreeMap<>(row.cells());
     cells
         .keySet()
-        .removeIf(
-            column ->
-                !columns.contains(column)
-                    && columns.stream().noneMatch(c -> OracleAdapter.replaces(column, c)));
+        .removeIf(column ->
+            !columns.contains(column)
+                && columns.stream().noneMatch(c -> OracleAdapter.replaces(column, c)));
     return new ResultRow(row.key(), cells, row.flags(), null);
   }
 
@@ -387,20 +386,19 @@ public class QueryEngineTest {
   private static void checkRunsByDay(QueryEngine engine, World world, String what) {
     var inputs = new TreeMap<Day, List<RunRef>>();
     var expected = new ArrayList<Version>();
-    world.days.forEach(
-        (day, all) -> {
-          List<RunRef> runs = all.subList(world.random.nextInt(all.size()), all.size());
-          if (world.random.nextInt(3) > 0) {
-            inputs.put(day, runs);
-            for (RunRef ref : runs) {
-              for (Version v : world.rows.get(ref)) {
-                if (Day.of(v.key().timeMicros()).equals(day)) {
-                  expected.add(OracleAdapter.resolved(v, ref));
-                }
-              }
+    world.days.forEach((day, all) -> {
+      List<RunRef> runs = all.subList(world.random.nextInt(all.size()), all.size());
+      if (world.random.nextInt(3) > 0) {
+        inputs.put(day, runs);
+        for (RunRef ref : runs) {
+          for (Version v : world.rows.get(ref)) {
+            if (Day.of(v.key().timeMicros()).equals(day)) {
+              expected.add(OracleAdapter.resolved(v, ref));
             }
           }
-        });
+        }
+      }
+    });
     if (!inputs.isEmpty()) {
       check(engine.keptVersions(world.state(), inputs), expected, what);
     }

@@ -101,13 +101,12 @@ class ReductionTest {
     boolean missingFirst =
         ranking.measure() instanceof Ranking.Value value && value.missingIsBest();
     Comparator<Row> order =
-        Comparator.comparingInt(
-            row ->
-                ranking.measure() == Ranking.Key.NOTHING
-                    ? 0
-                    : ranking.measure() == Ranking.Key.TIME
-                        ? sign * row.hour
-                        : row.value == null ? (missingFirst ? -99 : 99) : sign * row.value);
+        Comparator.comparingInt(row ->
+            ranking.measure() == Ranking.Key.NOTHING
+                ? 0
+                : ranking.measure() == Ranking.Key.TIME
+                    ? sign * row.hour
+                    : row.value == null ? (missingFirst ? -99 : 99) : sign * row.value);
     order =
         switch (ranking.ties()) {
           case TIME -> order.thenComparingInt(row -> sign * row.hour);

@@ -70,19 +70,16 @@ class StationDirectoryTest {
     for (long seed = 0; seed < Seeds.count(100, 300); seed++) {
       var world = new World(seed, 12, 40, 60 * World.MINUTE);
       var expected = new TreeMap<StationKey, Seen>();
-      world.days.forEach(
-          (day, runs) ->
-              runs.forEach(
-                  run ->
-                      world.of(run, day).stream()
-                          .filter(version -> exists(version, run, world.tombstones))
-                          .map(Version::key)
-                          .forEach(
-                              key ->
-                                  expected.merge(
-                                      key.station(),
-                                      new Seen(key.timeMicros(), key.timeMicros(), 1),
-                                      Seen::plus))));
+      world.days.forEach((day, runs) ->
+          runs.forEach(run ->
+              world.of(run, day).stream()
+                  .filter(version -> exists(version, run, world.tombstones))
+                  .map(Version::key)
+                  .forEach(key ->
+                      expected.merge(
+                          key.station(),
+                          new Seen(key.timeMicros(), key.timeMicros(), 1),
+                          Seen::plus))));
       var directory = new StationDirectory(world, new StationRegister(EMPTY), SummaryStore.NONE);
 
       var listed = new TreeMap<StationKey, Seen>();
@@ -118,10 +115,9 @@ class StationDirectoryTest {
   static boolean exists(Version version, RunRef run, List<Tombstone> tombstones) {
     long commit = version.origin().resolve(run.commit(), run.commitTimeMicros()).commit();
     return tombstones.stream()
-        .noneMatch(
-            t ->
-                t.commit() > commit
-                    && t.covers(version.key().station())
-                    && t.range().contains(version.key().timeMicros()));
+        .noneMatch(t ->
+            t.commit() > commit
+                && t.covers(version.key().station())
+                && t.range().contains(version.key().timeMicros()));
   }
 }

@@ -72,14 +72,13 @@ class StationSummaryCollectorTest {
     var key = new RowKey(new StationKey("1", "KSLC"), 0);
     List<Version> versions =
         Stream.of(-1197, -11197)
-            .map(
-                hundredths ->
-                    new Version(
-                        key,
-                        Map.<Column, Object>of(
-                            Column.decimal("latitude", 0, "deg"), new Decimal(4077, 2),
-                            Column.decimal("longitude", 0, "deg"), new Decimal(hundredths, 2)),
-                        Origin.local("", "")))
+            .map(hundredths ->
+                new Version(
+                    key,
+                    Map.<Column, Object>of(
+                        Column.decimal("latitude", 0, "deg"), new Decimal(4077, 2),
+                        Column.decimal("longitude", 0, "deg"), new Decimal(hundredths, 2)),
+                    Origin.local("", "")))
             .toList();
     var right = new StationPlace(0, 40.77, -111.97);
 

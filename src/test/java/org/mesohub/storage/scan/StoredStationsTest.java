@@ -139,28 +139,25 @@ class StoredStationsTest {
   private static Map<StationKey, List<Object>> expected(World world, Selection selection) {
     var times = new HashMap<StationKey, LongSummaryStatistics>();
     var variables = new HashMap<StationKey, Set<String>>();
-    world.days.forEach(
-        (day, runs) -> {
-          for (RunRef run : runs) {
-            for (Version version : world.of(run, day)) {
-              StationKey key = version.key().station();
-              if (selection.covers(key)
-                  && StationDirectoryTest.exists(version, run, world.tombstones)) {
-                times
-                    .computeIfAbsent(key, any -> new LongSummaryStatistics())
-                    .accept(version.key().timeMicros());
-                variables.computeIfAbsent(key, any -> new TreeSet<>()).addAll(variables(version));
-              }
-            }
+    world.days.forEach((day, runs) -> {
+      for (RunRef run : runs) {
+        for (Version version : world.of(run, day)) {
+          StationKey key = version.key().station();
+          if (selection.covers(key)
+              && StationDirectoryTest.exists(version, run, world.tombstones)) {
+            times
+                .computeIfAbsent(key, any -> new LongSummaryStatistics())
+                .accept(version.key().timeMicros());
+            variables.computeIfAbsent(key, any -> new TreeSet<>()).addAll(variables(version));
           }
-        });
+        }
+      }
+    });
     var facts = new HashMap<StationKey, List<Object>>();
-    times.forEach(
-        (key, own) ->
-            facts.put(
-                key,
-                List.of(
-                    own.getMin(), own.getMax(), own.getCount(), List.copyOf(variables.get(key)))));
+    times.forEach((key, own) ->
+        facts.put(
+            key,
+            List.of(own.getMin(), own.getMax(), own.getCount(), List.copyOf(variables.get(key)))));
     return facts;
   }
 
@@ -210,11 +207,10 @@ class StoredStationsTest {
         var actual = new HashMap<StationKey, List<Object>>();
         stored
             .of(world.state(), selection)
-            .forEach(
-                (key, one) ->
-                    actual.put(
-                        key,
-                        List.of(one.firstMicros(), one.lastMicros(), one.rows(), one.variables())));
+            .forEach((key, one) ->
+                actual.put(
+                    key,
+                    List.of(one.firstMicros(), one.lastMicros(), one.rows(), one.variables())));
 
         assertThat(actual).as("seed %d, step %d", seed, step).isEqualTo(expected(world, selection));
       }

@@ -60,12 +60,11 @@ class TableConstraintsTest {
         double bound = Double.parseDouble(shown);
         Map<String, DoublePredicate> operators =
             Map.of("=", x -> x == bound, "<=", x -> x <= bound, ">=", x -> x >= bound);
-        operators.forEach(
-            (operator, test) ->
-                assertThat(values(world, query + "&" + variable + operator + shown))
-                    .as("%s %s %s", query, operator, shown)
-                    .isEqualTo(
-                        all.stream().filter(one -> test.test(Double.parseDouble(one))).toList()));
+        operators.forEach((operator, test) ->
+            assertThat(values(world, query + "&" + variable + operator + shown))
+                .as("%s %s %s", query, operator, shown)
+                .isEqualTo(
+                    all.stream().filter(one -> test.test(Double.parseDouble(one))).toList()));
       }
     }
   }

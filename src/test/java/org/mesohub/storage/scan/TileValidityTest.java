@@ -175,12 +175,11 @@ class TileValidityTest {
   private static World sixDays(int degrees) {
     return World.of(
         IntStream.range(0, 24)
-            .mapToObj(
-                i ->
-                    new Version(
-                        new RowKey(STATION, FIRST_DAY * Day.MICROS + i * Day.MICROS / 4),
-                        Map.of(CELSIUS, new Decimal(degrees + i, 0), REMARK, "'remark " + i / 4),
-                        Origin.local("file " + i / 4, "")))
+            .mapToObj(i ->
+                new Version(
+                    new RowKey(STATION, FIRST_DAY * Day.MICROS + i * Day.MICROS / 4),
+                    Map.of(CELSIUS, new Decimal(degrees + i, 0), REMARK, "'remark " + i / 4),
+                    Origin.local("file " + i / 4, "")))
             .toList());
   }
 
@@ -312,12 +311,11 @@ class TileValidityTest {
   private String currentFiles(QueryEngine engine, World world) {
     Set<String> names = engine.tilePeriods(world.state());
     var all = new StringBuilder();
-    tiles.files.forEach(
-        (file, bytes) -> {
-          if (names.contains(file.substring(0, file.indexOf('.')))) {
-            all.append(new String(bytes, StandardCharsets.ISO_8859_1));
-          }
-        });
+    tiles.files.forEach((file, bytes) -> {
+      if (names.contains(file.substring(0, file.indexOf('.')))) {
+        all.append(new String(bytes, StandardCharsets.ISO_8859_1));
+      }
+    });
     return all.toString();
   }
 
@@ -359,12 +357,11 @@ class TileValidityTest {
     World world =
         World.of(
             IntStream.range(0, 40_000)
-                .mapToObj(
-                    i ->
-                        new Version(
-                            new RowKey(STATION, FIRST_DAY * Day.MICROS + i * 5_000_000L),
-                            Map.of(CELSIUS, new Decimal(i, 0), REMARK, "'" + "x".repeat(50) + i),
-                            Origin.local("", "")))
+                .mapToObj(i ->
+                    new Version(
+                        new RowKey(STATION, FIRST_DAY * Day.MICROS + i * 5_000_000L),
+                        Map.of(CELSIUS, new Decimal(i, 0), REMARK, "'" + "x".repeat(50) + i),
+                        Origin.local("", "")))
                 .toList());
     tiled(world, Set.of());
     tiles.build(world.state());

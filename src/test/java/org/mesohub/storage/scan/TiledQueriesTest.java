@@ -152,9 +152,8 @@ class TiledQueriesTest {
         World.of(
             IntStream.range(0, 4)
                 .mapToObj(day -> new RowKey(day < 2 ? old : current, (18_320 + day) * Day.MICROS))
-                .map(
-                    key ->
-                        new Version(key, Map.of(CELSIUS, new Decimal(1, 0)), Origin.local("", "")))
+                .map(key ->
+                    new Version(key, Map.of(CELSIUS, new Decimal(1, 0)), Origin.local("", "")))
                 .toList());
     world.nowMicros = LATER;
     world.edit(1, old, TimeRange.ALL, new Change.Rename("NEW"));
@@ -232,13 +231,11 @@ class TiledQueriesTest {
 
   private static Map<StationKey, Sourced> extremes(List<Sourced> rows, int sign) {
     Comparator<Sourced> order =
-        Comparator.comparingDouble(
-            one -> {
-              Decimal value =
-                  Units.conversion("[degF]", "Cel")
-                      .apply((Decimal) one.row.cells().get(FAHRENHEIT));
-              return sign * Decimal.toDouble(value.unscaled(), value.state());
-            });
+        Comparator.comparingDouble(one -> {
+          Decimal value =
+              Units.conversion("[degF]", "Cel").apply((Decimal) one.row.cells().get(FAHRENHEIT));
+          return sign * Decimal.toDouble(value.unscaled(), value.state());
+        });
     return rows.stream()
         .filter(one -> one.row.cells().get(FAHRENHEIT) instanceof Decimal)
         .collect(

@@ -43,15 +43,14 @@ class VersionMergeTest {
       int count = large ? 40_000 : 1 + random.nextInt(120);
       List<Version> all =
           IntStream.range(2, count + 2)
-              .mapToObj(
-                  value ->
-                      new Version(
-                          new RowKey(
-                              new StationKey("n", "s" + random.nextInt(large ? 3_000 : 3)),
-                              random.nextInt(5) * Day.MICROS / 2),
-                          random.nextInt(clusters),
-                          random.nextInt(2),
-                          value))
+              .mapToObj(value ->
+                  new Version(
+                      new RowKey(
+                          new StationKey("n", "s" + random.nextInt(large ? 3_000 : 3)),
+                          random.nextInt(5) * Day.MICROS / 2),
+                      random.nextInt(clusters),
+                      random.nextInt(2),
+                      value))
               .toList();
       int deleter = random.nextInt(clusters);
       int deletedAt = random.nextInt(count);
@@ -80,16 +79,14 @@ class VersionMergeTest {
       }
       var expected = new TreeMap<RowKey, Map<Integer, Long>>();
       all.stream()
-          .filter(
-              v ->
-                  v.cluster != deleter
-                      || v.value >= deletedAt
-                      || Day.epochDayOf(v.key.timeMicros()) != 1)
-          .forEach(
-              v ->
-                  expected
-                      .computeIfAbsent(v.key, key -> new TreeMap<>())
-                      .put(v.column, (long) v.value));
+          .filter(v ->
+              v.cluster != deleter
+                  || v.value >= deletedAt
+                  || Day.epochDayOf(v.key.timeMicros()) != 1)
+          .forEach(v ->
+              expected
+                  .computeIfAbsent(v.key, key -> new TreeMap<>())
+                  .put(v.column, (long) v.value));
 
       var merge = new VersionMerge(Order.KEYS, Query.of(Selection.ALL), inputs, Set.of());
 

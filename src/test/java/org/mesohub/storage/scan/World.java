@@ -480,9 +480,8 @@ public final class World implements ChunkSource {
     split.removeIf(List::isEmpty);
     // Stable: equal keys of a put keep their order, versions to be compacted come in commit order.
     Comparator<Version> order = Comparator.comparing(Version::key);
-    split.forEach(
-        run ->
-            run.sort(replaced == null ? order : order.thenComparingLong(v -> v.origin().commit())));
+    split.forEach(run ->
+        run.sort(replaced == null ? order : order.thenComparingLong(v -> v.origin().commit())));
     RunRef.Body body;
     if (inline && split.size() == 1) {
       EncodedChunk chunk = Version.encode(split.get(0));

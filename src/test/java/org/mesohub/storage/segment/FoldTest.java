@@ -110,14 +110,13 @@ class FoldTest {
       var future = new HashMap<RowKey, Boolean>();
       reading
           .ranked(versions)
-          .forEach(
-              (key, ofKey) -> {
-                var cells = new TreeMap<Column, Object>();
-                ofKey.forEach(version -> Version.lay(version.cells(), cells));
-                expected.put(key, cells);
-                long committed = ofKey.get(ofKey.size() - 1).origin().originTimeMicros();
-                future.put(key, key.timeMicros() > committed);
-              });
+          .forEach((key, ofKey) -> {
+            var cells = new TreeMap<Column, Object>();
+            ofKey.forEach(version -> Version.lay(version.cells(), cells));
+            expected.put(key, cells);
+            long committed = ofKey.get(ofKey.size() - 1).origin().originTimeMicros();
+            future.put(key, key.timeMicros() > committed);
+          });
       assertThat(Version.map(actual.rows())).as("seed %d", seed).isEqualTo(expected);
       assertThat(actual.rows().rows()).as("seed %d", seed).isEqualTo(expected.size());
       byte[] flags = actual.flags();

@@ -84,12 +84,11 @@ class PutDiffTest {
             everHad.computeIfAbsent(version.key(), k -> new HashSet<>(state.keySet()));
         boolean overwrites =
             news.keySet().stream()
-                .anyMatch(
-                    column ->
-                        had.contains(column)
-                            || had.stream()
-                                .filter(old -> old.kind() != ValueKind.TEXT)
-                                .anyMatch(old -> Version.replaces(column, old)));
+                .anyMatch(column ->
+                    had.contains(column)
+                        || had.stream()
+                            .filter(old -> old.kind() != ValueKind.TEXT)
+                            .anyMatch(old -> Version.replaces(column, old)));
         had.addAll(version.cells().keySet());
         tally[putOf[row]][3] += known && !news.isEmpty() && !overwrites ? 1 : 0;
         version.cells().keySet().stream()
@@ -103,19 +102,18 @@ class PutDiffTest {
       for (long[] put : tally) {
         counts.add(new PutCounts(put[0], put[1], put[2], put[3]));
       }
-      brought.forEach(
-          (key, cells) -> {
-            Map<Column, Object> old = before.getOrDefault(key, Map.of());
-            Map<Column, Object> now = after.getOrDefault(key, new TreeMap<>());
-            List<Column> differing =
-                told.stream().filter(c -> !Version.says(old, c, now.get(c))).toList();
-            cells
-                .keySet()
-                .removeIf(column -> differing.stream().noneMatch(c -> areOfOneValue(c, column)));
-            if (!before.containsKey(key) || !cells.isEmpty()) {
-              changed.put(key, cells);
-            }
-          });
+      brought.forEach((key, cells) -> {
+        Map<Column, Object> old = before.getOrDefault(key, Map.of());
+        Map<Column, Object> now = after.getOrDefault(key, new TreeMap<>());
+        List<Column> differing =
+            told.stream().filter(c -> !Version.says(old, c, now.get(c))).toList();
+        cells
+            .keySet()
+            .removeIf(column -> differing.stream().noneMatch(c -> areOfOneValue(c, column)));
+        if (!before.containsKey(key) || !cells.isEmpty()) {
+          changed.put(key, cells);
+        }
+      });
     }
 
     private static boolean areOfOneValue(Column a, Column b) {
@@ -177,20 +175,17 @@ class PutDiffTest {
       // Compared by value: a cell that changed and changed back keeps its stored spelling.
       var rows = Version.map(folded);
       assertThat(rows.keySet()).as("seed %d", seed).isEqualTo(c.after.keySet());
-      rows.forEach(
-          (key, cells) -> {
-            Map<Column, Object> after = c.after.get(key);
-            after.forEach(
-                (column, cell) ->
-                    assertThat(Version.says(cells, column, cell))
-                        .as("seed %d, %s of %s", seed, column, key)
-                        .isTrue());
-            cells.forEach(
-                (column, cell) ->
-                    assertThat(Version.says(after, column, cell) || !c.told.contains(column))
-                        .as("seed %d, %s of %s", seed, column, key)
-                        .isTrue());
-          });
+      rows.forEach((key, cells) -> {
+        Map<Column, Object> after = c.after.get(key);
+        after.forEach((column, cell) ->
+            assertThat(Version.says(cells, column, cell))
+                .as("seed %d, %s of %s", seed, column, key)
+                .isTrue());
+        cells.forEach((column, cell) ->
+            assertThat(Version.says(after, column, cell) || !c.told.contains(column))
+                .as("seed %d, %s of %s", seed, column, key)
+                .isTrue());
+      });
 
       var last = new ArrayList<Version>();
       c.after.forEach((key, cells) -> last.add(new Version(key, cells, NEW)));

@@ -56,11 +56,10 @@ record Version(RowKey key, TreeMap<Column, Object> cells, Origin origin) {
     }
     return row.entrySet().stream()
         .filter(other -> replaces(other.getKey(), column))
-        .anyMatch(
-            other ->
-                column.unit().equals("Cel")
-                    ? areOneTemperature(cell, other.getValue())
-                    : areOneTemperature(other.getValue(), cell));
+        .anyMatch(other ->
+            column.unit().equals("Cel")
+                ? areOneTemperature(cell, other.getValue())
+                : areOneTemperature(other.getValue(), cell));
   }
 
   /** As far as the coarser of the two tells. */

@@ -62,10 +62,9 @@ class VersionDiffTest {
           var cells = new TreeMap<>(version.cells());
           cells
               .keySet()
-              .removeIf(
-                  column ->
-                      !columns.contains(column)
-                          && columns.stream().noneMatch(c -> Version.replaces(column, c)));
+              .removeIf(column ->
+                  !columns.contains(column)
+                      && columns.stream().noneMatch(c -> Version.replaces(column, c)));
           there.add(new Version(version.key(), cells, version.origin()));
         }
       }

@@ -201,12 +201,11 @@ public abstract class ChunkStoreContract {
 
   protected List<Blob> blobs(int count, int bytes) {
     return IntStream.range(0, count)
-        .mapToObj(
-            i -> {
-              byte[] content = new byte[bytes];
-              random.nextBytes(content);
-              return blob(content);
-            })
+        .mapToObj(i -> {
+          byte[] content = new byte[bytes];
+          random.nextBytes(content);
+          return blob(content);
+        })
         .toList();
   }
 

@@ -28,7 +28,8 @@ class DatabaseSpaceTest {
             {"dataSize": 900, "fsUsedSize": 10900, "fsTotalSize": 60000, "raw": {
               "a/h:1": {"dataSize": 400, "fsUsedSize": 1000, "fsTotalSize": 50000},
               "b/h:2": {"dataSize": 500, "fsUsedSize": 9900, "fsTotalSize": 10000},
-              "unused/h:3": {"dataSize": 0, "fsUsedSize": 0, "fsTotalSize": 0}}}""");
+              "unused/h:3": {"dataSize": 0, "fsUsedSize": 0, "fsTotalSize": 0}}}\
+            """);
 
     assertThat(DatabaseSpace.of(stats))
         .isEqualTo(new DatabaseSpace(900, new DiskSpace(100, 10_000)));

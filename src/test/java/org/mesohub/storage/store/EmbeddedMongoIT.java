@@ -200,12 +200,11 @@ class EmbeddedMongoIT {
   private static List<Blob> blobs(int count, int bytes) {
     Random random = new Random(count * 31L + bytes);
     return IntStream.range(0, count)
-        .mapToObj(
-            i -> {
-              byte[] content = new byte[bytes];
-              random.nextBytes(content);
-              return new Blob(ChunkId.of(content), content);
-            })
+        .mapToObj(i -> {
+          byte[] content = new byte[bytes];
+          random.nextBytes(content);
+          return new Blob(ChunkId.of(content), content);
+        })
         .toList();
   }
 }

@@ -120,13 +120,12 @@ final class StoreBench {
       slots.acquire();
       operation
           .apply(i)
-          .onComplete(
-              result -> {
-                if (result.failed()) {
-                  failure.set(result.cause());
-                }
-                slots.release();
-              });
+          .onComplete(result -> {
+            if (result.failed()) {
+              failure.set(result.cause());
+            }
+            slots.release();
+          });
     }
     slots.acquire(atOnce);
     double seconds = (System.nanoTime() - begin) / 1e9;

@@ -39,15 +39,14 @@ class CheckSuiteTest {
   /** Station, check, first and last hour, and rows. */
   private static List<String> spans(List<Finding> findings) {
     return findings.stream()
-        .map(
-            one ->
-                "%s %s %d-%d %d"
-                    .formatted(
-                        one.station().station(),
-                        one.check(),
-                        (one.fromMicros() - at(0)) / HOUR,
-                        (one.toMicros() - at(0)) / HOUR,
-                        one.rows()))
+        .map(one ->
+            "%s %s %d-%d %d"
+                .formatted(
+                    one.station().station(),
+                    one.check(),
+                    (one.fromMicros() - at(0)) / HOUR,
+                    (one.toMicros() - at(0)) / HOUR,
+                    one.rows()))
         .toList();
   }
 
@@ -347,17 +346,16 @@ class CheckSuiteTest {
     var random = new Random(1);
     List<CheckedSite> sites =
         IntStream.range(0, 300)
-            .mapToObj(
-                i ->
-                    new CheckedSite(
-                        key(i),
-                        TimeRange.ALL,
-                        TimeRange.ALL,
-                        60 + 10 * random.nextDouble(),
-                        (350 + 20 * random.nextDouble()) % 360 - 180,
-                        0,
-                        Set.of(),
-                        24))
+            .mapToObj(i ->
+                new CheckedSite(
+                    key(i),
+                    TimeRange.ALL,
+                    TimeRange.ALL,
+                    60 + 10 * random.nextDouble(),
+                    (350 + 20 * random.nextDouble()) % 360 - 180,
+                    0,
+                    Set.of(),
+                    24))
             .toList();
     var index = new NearestSites<>(sites.stream(), site -> site);
     for (CheckedSite centre : sites) {

@@ -163,11 +163,8 @@ class EventTest {
 
   private static Stream<Argument> quantities(Notice notice) {
     return notice.arguments().values().stream()
-        .flatMap(
-            one ->
-                one instanceof Argument.Nested nested
-                    ? quantities(nested.notice())
-                    : Stream.of(one))
+        .flatMap(one ->
+            one instanceof Argument.Nested nested ? quantities(nested.notice()) : Stream.of(one))
         .filter(Argument.Quantity.class::isInstance);
   }
 }

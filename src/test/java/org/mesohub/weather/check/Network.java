@@ -138,12 +138,11 @@ final class Network implements Observations, CheckSuite.Outcomes {
       var batch = new BatchBuilder(times.size());
       for (long time : times.subSet(range.fromMicros(), range.toMicros())) {
         batch.addRow(batch.station(station), time);
-        own.forEach(
-            (column, series) -> {
-              if (series.containsKey(time)) {
-                batch.decimal(batch.column(column), Math.round(series.get(time) * 10), 1);
-              }
-            });
+        own.forEach((column, series) -> {
+          if (series.containsKey(time)) {
+            batch.decimal(batch.column(column), Math.round(series.get(time) * 10), 1);
+          }
+        });
       }
       rows.accept(batch.build());
     }
@@ -152,14 +151,12 @@ final class Network implements Observations, CheckSuite.Outcomes {
   @Override
   public void readTotals(Set<StationKey> stations, TimeRange range, Consumer<DailyTotal> into) {
     totals.stream()
-        .filter(
-            total ->
-                flags.stream()
-                    .noneMatch(
-                        flag ->
-                            flag.station().equals(total.station())
-                                && ((Change.Flag) flag.change()).grade() == Grade.BAD
-                                && flag.period().contains(total.day().startMicros())))
+        .filter(total ->
+            flags.stream()
+                .noneMatch(flag ->
+                    flag.station().equals(total.station())
+                        && ((Change.Flag) flag.change()).grade() == Grade.BAD
+                        && flag.period().contains(total.day().startMicros())))
         .forEach(into);
   }
 

@@ -91,15 +91,14 @@ class PlantedFaultsTest {
       rain.computeIfAbsent(Map.entry(station, Day.of(time - 1)), absent -> new Sample())
           .add(Double.parseDouble(cells[PRECIPITATION]));
     }
-    rain.forEach(
-        (key, hours) ->
-            network.totals.add(
-                new DailyTotal(
-                    Network.key(key.getKey()),
-                    key.getValue(),
-                    hours.mean() * hours.count(),
-                    hours.count() / 24.0,
-                    null)));
+    rain.forEach((key, hours) ->
+        network.totals.add(
+            new DailyTotal(
+                Network.key(key.getKey()),
+                key.getValue(),
+                hours.mean() * hours.count(),
+                hours.count() / 24.0,
+                null)));
     return network;
   }
 }

@@ -38,17 +38,16 @@ class ReadPlanTest {
     var hour = new TimeRange(0, Day.MICROS / 24);
     List<CheckedSite> all =
         IntStream.range(0, 2_000)
-            .mapToObj(
-                i ->
-                    new CheckedSite(
-                        new StationKey("n", "" + i),
-                        TimeRange.ALL,
-                        hour,
-                        0,
-                        i / 20.0,
-                        0,
-                        VARIABLES,
-                        24))
+            .mapToObj(i ->
+                new CheckedSite(
+                    new StationKey("n", "" + i),
+                    TimeRange.ALL,
+                    hour,
+                    0,
+                    i / 20.0,
+                    0,
+                    VARIABLES,
+                    24))
             .toList();
 
     List<ReadPlan> plans =

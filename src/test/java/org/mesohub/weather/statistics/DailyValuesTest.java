@@ -77,13 +77,12 @@ class DailyValuesTest {
   void theTimeWeightedMeanDoesNotFavourFrequentReports() {
     IntStream.range(0, 24 * 12)
         .filter(step -> step >= 144 || step % 12 == 0)
-        .forEach(
-            step ->
-                data.add(
-                    Observations.STATION,
-                    MARCH + step * 5 * Micros.MINUTE,
-                    SAMPLE,
-                    step < 144 ? "10" : "20"));
+        .forEach(step ->
+            data.add(
+                Observations.STATION,
+                MARCH + step * 5 * Micros.MINUTE,
+                SAMPLE,
+                step < 144 ? "10" : "20"));
     assertThat(data.run("var=air_temperature&stat=mean,time_weighted_mean").get(0).values())
         .containsExactly(19.230769, 15);
   }

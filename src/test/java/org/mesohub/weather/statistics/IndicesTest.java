@@ -119,11 +119,8 @@ class IndicesTest {
     Predicate<LocalDate> missing =
         between("2002-05-01", "2002-05-03")
             .or(between("2003-05-01", "2003-05-04"))
-            .or(
-                date ->
-                    date.getYear() == 2004
-                        && date.getMonthValue() <= 8
-                        && date.getDayOfMonth() <= 2)
+            .or(date ->
+                date.getYear() == 2004 && date.getMonthValue() <= 8 && date.getDayOfMonth() <= 2)
             .or(date -> date.getYear() == 2005);
     add(
         "2001-01-01",
@@ -320,11 +317,8 @@ class IndicesTest {
             .or(between("2003-01-01", "2003-01-22"))
             .and(date -> date.getDayOfMonth() % 2 == 0)
             .or(between("2002-01-01", "2002-01-05"))
-            .or(
-                date ->
-                    date.getYear() <= 2003
-                        && date.getMonthValue() == 2
-                        && date.getDayOfMonth() <= 5);
+            .or(date ->
+                date.getYear() <= 2003 && date.getMonthValue() == 2 && date.getDayOfMonth() <= 5);
     add("2001-01-01", "2012-01-01", TN, date -> missing.test(date) ? null : 2000 - date.getYear());
     add("2001-01-01", "2012-01-01", RR, date -> missing.test(date) ? null : 2);
     String base = "&base-period=2001-2010";
@@ -438,11 +432,10 @@ class IndicesTest {
               .filter(amount -> amount > heavy)
               .sum(),
           days.stream()
-              .mapToDouble(
-                  date ->
-                      rain.subMap(date.minusDays(4), date.plusDays(1)).values().stream()
-                          .mapToDouble(amount -> amount)
-                          .sum())
+              .mapToDouble(date ->
+                  rain.subMap(date.minusDays(4), date.plusDays(1)).values().stream()
+                      .mapToDouble(amount -> amount)
+                      .sum())
               .max()
               .orElseThrow()
         };
@@ -461,33 +454,29 @@ class IndicesTest {
         * days.stream()
             .filter(values::containsKey)
             .collect(
-                Collectors.averagingDouble(
-                    date -> {
-                      int own = date.getYear() - base.get(0).getYear();
-                      int centre = date.withYear(2001).getDayOfYear() - 1;
-                      return IntStream.range(0, years)
-                          .filter(other -> other != own)
-                          .mapToDouble(
-                              other -> {
-                                var sample = new ArrayList<Double>();
-                                for (int year = 0; year < years; year++) {
-                                  int start = 365 * (year == own ? other : year);
-                                  IntStream.rangeClosed(centre - 2, centre + 2)
-                                      .mapToObj(day -> base.get(start + Math.floorMod(day, 365)))
-                                      .filter(values::containsKey)
-                                      .map(values::get)
-                                      .forEach(sample::add);
-                                }
-                                double limit = typeEight(sample, share);
-                                return (share > 0.5
-                                        ? values.get(date) > limit
-                                        : values.get(date) < limit)
-                                    ? 1
-                                    : 0;
-                              })
-                          .average()
-                          .orElseThrow();
-                    }));
+                Collectors.averagingDouble(date -> {
+                  int own = date.getYear() - base.get(0).getYear();
+                  int centre = date.withYear(2001).getDayOfYear() - 1;
+                  return IntStream.range(0, years)
+                      .filter(other -> other != own)
+                      .mapToDouble(other -> {
+                        var sample = new ArrayList<Double>();
+                        for (int year = 0; year < years; year++) {
+                          int start = 365 * (year == own ? other : year);
+                          IntStream.rangeClosed(centre - 2, centre + 2)
+                              .mapToObj(day -> base.get(start + Math.floorMod(day, 365)))
+                              .filter(values::containsKey)
+                              .map(values::get)
+                              .forEach(sample::add);
+                        }
+                        double limit = typeEight(sample, share);
+                        return (share > 0.5 ? values.get(date) > limit : values.get(date) < limit)
+                            ? 1
+                            : 0;
+                      })
+                      .average()
+                      .orElseThrow();
+                }));
   }
 
   private void addExample18() {
@@ -541,13 +530,12 @@ class IndicesTest {
             "air_temperature[Cel]/3600s", List.of(28, 38),
             "relative_humidity[%]/3600s", List.of(90, 52),
             "wind_speed[m/s]@2/3600s", List.of(1.9, 3.3));
-    nightAndDay.forEach(
-        (label, values) ->
-            addHours(
-                "2001-10-01T04:00:00Z",
-                13,
-                label,
-                hour -> hour % 12 == 0 ? values.get(hour / 12) : null));
+    nightAndDay.forEach((label, values) ->
+        addHours(
+            "2001-10-01T04:00:00Z",
+            13,
+            label,
+            hour -> hour % 12 == 0 ? values.get(hour / 12) : null));
     addHours("2001-10-01T16:00:00Z", 1, SOLAR + "3600s", hour -> 2.45);
     place("16.22", "-16.25", "8");
 

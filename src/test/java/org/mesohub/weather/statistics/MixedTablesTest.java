@@ -154,11 +154,10 @@ class MixedTablesTest {
         data.tables = null;
         List<StatisticsRow> rows = data.run(request);
         Map<String, Boolean> after = check(rows, request);
-        before.forEach(
-            (period, was) ->
-                assertThat(after.getOrDefault(period, false) || !was)
-                    .as("%s: %s", request, period)
-                    .isTrue());
+        before.forEach((period, was) ->
+            assertThat(after.getOrDefault(period, false) || !was)
+                .as("%s: %s", request, period)
+                .isTrue());
         before = after;
         complete += Collections.frequency(after.values(), true);
 

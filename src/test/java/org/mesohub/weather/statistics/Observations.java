@@ -230,18 +230,17 @@ final class Observations {
   /** All that rows say. */
   static List<String> texts(List<StatisticsRow> rows) {
     return rows.stream()
-        .map(
-            row ->
-                List.of(
-                        row.station(),
-                        row.period(),
-                        row.range(),
-                        row.variable(),
-                        row.unit(),
-                        Arrays.toString(row.values()),
-                        row.coverage(),
-                        row.basis())
-                    .toString())
+        .map(row ->
+            List.of(
+                    row.station(),
+                    row.period(),
+                    row.range(),
+                    row.variable(),
+                    row.unit(),
+                    Arrays.toString(row.values()),
+                    row.coverage(),
+                    row.basis())
+                .toString())
         .toList();
   }
 
@@ -249,17 +248,16 @@ final class Observations {
     Selection selection = query.selection();
     var found = new ArrayList<Row>();
     for (Row row : rows) {
-      row.cells.forEach(
-          (column, value) -> {
-            if (column.variable().equals("precipitation_gauge_total")
-                && selection.range().contains(row.time)
-                && selection.covers(row.station)
-                && holds(
-                    selection.where().get(0),
-                    Units.convert(Double.parseDouble(value), column.unit(), "mm"))) {
-              found.add(new Row(row.station, row.time, Map.of(column, value)));
-            }
-          });
+      row.cells.forEach((column, value) -> {
+        if (column.variable().equals("precipitation_gauge_total")
+            && selection.range().contains(row.time)
+            && selection.covers(row.station)
+            && holds(
+                selection.where().get(0),
+                Units.convert(Double.parseDouble(value), column.unit(), "mm"))) {
+          found.add(new Row(row.station, row.time, Map.of(column, value)));
+        }
+      });
     }
     found.sort(Comparator.comparingLong(Row::time));
     var latest = new TreeMap<StationKey, Row>();

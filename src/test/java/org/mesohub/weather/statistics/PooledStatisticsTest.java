@@ -66,17 +66,14 @@ class PooledStatisticsTest {
         data.run("var=TMPF&stat=mean,max,p0,count&every=hour-of-day&zone=America/Denver");
 
     assertThat(rows).hasSize(24);
-    byHour.forEach(
-        (hour, values) -> {
-          var all = values.stream().mapToInt(value -> value).summaryStatistics();
-          assertThat(rows.get(hour).period()).isEqualTo("%02d:00".formatted(hour));
-          assertThat(rows.get(hour).values())
-              .containsExactly(
-                  new double[] {
-                    all.getAverage(), all.getMax(), all.getMin(), (double) all.getCount()
-                  },
-                  within(1e-6));
-        });
+    byHour.forEach((hour, values) -> {
+      var all = values.stream().mapToInt(value -> value).summaryStatistics();
+      assertThat(rows.get(hour).period()).isEqualTo("%02d:00".formatted(hour));
+      assertThat(rows.get(hour).values())
+          .containsExactly(
+              new double[] {all.getAverage(), all.getMax(), all.getMin(), (double) all.getCount()},
+              within(1e-6));
+    });
   }
 
   @Test

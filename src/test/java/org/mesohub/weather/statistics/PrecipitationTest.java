@@ -165,18 +165,18 @@ class PrecipitationTest {
       delimiter = '|',
       textBlock =
           """
-      specials | 1T09:53=0 1T10:15=0.10 1T10:35=0.20 1T10:53=0.30 1T11:53=0 | 7.62
-      one cycle | 1T10:15=0.10 1T10:35=0.20 1T10:53=0.30 | 7.62
-      no routine report | 1T08:53=0 1T09:53=0.10 1T10:20=0.10 1T10:49=0.20 1T11:53=0.10 | 10.16
-      late routine report | 1T08:53=0 1T09:53=0.10 1T10:20=0.10 1T10:55=0.20 1T11:53=0.10 | 10.16
-      special after the routine report | 1T09:53=0.10 1T09:56=0.10 1T10:53=0.20 | 7.62
-      hour in progress | 1T08:53=0 1T09:53=0.10 1T10:20=0.20 | 7.62
-      routine report at 20 | 1T08:20=0.10 1T08:50=0.10 1T09:20=0.20 1T10:20=0 | 7.62
-      drifting clock | 1T10:00=0.1 1T11:02=0.1 1T11:58=0.1 1T13:07=0.1 1T14:00=0.1 | 12.7
-      specials at one minute | 1T12:20=0.05 1T12:53=0.10 1T13:20=0.20 | 7.62
-      corrected routine report | 1T08:53=0 1T09:53=0.30 1T10:40=0.50 1T10:53=0.20 1T11:53=0 | 12.7
-      traces | 1T08:53=0.0001 1T09:53=0.0001 1T10:53=0.10 | 2.54
-      """)
+          specials | 1T09:53=0 1T10:15=0.10 1T10:35=0.20 1T10:53=0.30 1T11:53=0 | 7.62
+          one cycle | 1T10:15=0.10 1T10:35=0.20 1T10:53=0.30 | 7.62
+          no routine report | 1T08:53=0 1T09:53=0.10 1T10:20=0.10 1T10:49=0.20 1T11:53=0.10 | 10.16
+          late routine report | 1T08:53=0 1T09:53=0.10 1T10:20=0.10 1T10:55=0.20 1T11:53=0.10 | 10.16
+          special after the routine report | 1T09:53=0.10 1T09:56=0.10 1T10:53=0.20 | 7.62
+          hour in progress | 1T08:53=0 1T09:53=0.10 1T10:20=0.20 | 7.62
+          routine report at 20 | 1T08:20=0.10 1T08:50=0.10 1T09:20=0.20 1T10:20=0 | 7.62
+          drifting clock | 1T10:00=0.1 1T11:02=0.1 1T11:58=0.1 1T13:07=0.1 1T14:00=0.1 | 12.7
+          specials at one minute | 1T12:20=0.05 1T12:53=0.10 1T13:20=0.20 | 7.62
+          corrected routine report | 1T08:53=0 1T09:53=0.30 1T10:40=0.50 1T10:53=0.20 1T11:53=0 | 12.7
+          traces | 1T08:53=0.0001 1T09:53=0.0001 1T10:53=0.10 | 2.54
+          """)
   void metarCases(String name, String reports, double millimetres) {
     assertThat(total(HOURLY, reports)).as(name).isEqualTo(millimetres);
   }
@@ -186,17 +186,17 @@ class PrecipitationTest {
       delimiter = '|',
       textBlock =
           """
-      jitter | 100 99.9 100 99.8 100 99.9 102 101.9 102 | 2
-      jitter near zero | 0.1 0 0.1 0 0.1 0 | 0
-      reset | 100 103 0 0 1 2 | 5
-      reset in heavy rain | 1 3 0 1 4 6 | 8
-      emptied bucket | 400 401 50 50 52 52 | 3
-      dip | 100 100 0 0 101 101 | 1
-      outage | 100 100 0 0 0 0 0 100 101 | 1
-      emptied in rain | 0 0 12 1 2 2 | 13
-      spike | 100 100 180 100 101 101 | 1
-      replaced | 10 11 900 900 901 901 | 2
-      """)
+          jitter | 100 99.9 100 99.8 100 99.9 102 101.9 102 | 2
+          jitter near zero | 0.1 0 0.1 0 0.1 0 | 0
+          reset | 100 103 0 0 1 2 | 5
+          reset in heavy rain | 1 3 0 1 4 6 | 8
+          emptied bucket | 400 401 50 50 52 52 | 3
+          dip | 100 100 0 0 101 101 | 1
+          outage | 100 100 0 0 0 0 0 100 101 | 1
+          emptied in rain | 0 0 12 1 2 2 | 13
+          spike | 100 100 180 100 101 101 | 1
+          replaced | 10 11 900 900 901 901 | 2
+          """)
   void gaugeCases(String name, String readings, double millimetres) {
     String[] values = readings.split(" ", -1);
     String reports =
@@ -211,15 +211,15 @@ class PrecipitationTest {
       delimiter = '|',
       textBlock =
           """
-      reset before the midnight reading | 1T22:00=1 1T23:00=3 2T00:00=0 2T01:00=4 | 7
-      late reset | 1T23:57=3 2T00:02=3 2T00:07=0 2T00:12=1 | 4
-      dip | 1T10:00=5 1T11:00=0 1T12:00=5 | 5
-      dip in rain | 1T10:00=12 1T11:00=0 1T12:00=13 | 13
-      correction | 1T10:00=20 1T11:00=19 1T12:00=19 1T13:00=21 | 21
-      outage | 1T06:00=0 1T16:00=10 2T01:00=10 3T03:00=0 | 10
-      missing day | 1T20:00=5 3T20:00=5 | 10
-      unknown zone | 1T22:00=3 1T23:00=3 2T00:00=3 2T01:00=4 | 4
-      """)
+          reset before the midnight reading | 1T22:00=1 1T23:00=3 2T00:00=0 2T01:00=4 | 7
+          late reset | 1T23:57=3 2T00:02=3 2T00:07=0 2T00:12=1 | 4
+          dip | 1T10:00=5 1T11:00=0 1T12:00=5 | 5
+          dip in rain | 1T10:00=12 1T11:00=0 1T12:00=13 | 13
+          correction | 1T10:00=20 1T11:00=19 1T12:00=19 1T13:00=21 | 21
+          outage | 1T06:00=0 1T16:00=10 2T01:00=10 3T03:00=0 | 10
+          missing day | 1T20:00=5 3T20:00=5 | 10
+          unknown zone | 1T22:00=3 1T23:00=3 2T00:00=3 2T01:00=4 | 4
+          """)
   void dailyCounterCases(String name, String reports, double millimetres) {
     assertThat(total(LOCAL, reports)).as(name).isEqualTo(millimetres);
   }
@@ -230,29 +230,29 @@ class PrecipitationTest {
       delimiter = '|',
       textBlock =
           """
-      daily dip | gauge | 508*72 500.4*36 505.5*36 508*72 500.4*36 505.5*36 508*1 | 0 | true
-      rain before a daily dip | gauge | 508*9 516*63 508*72 516*72 508*72 516*1 | 8 | true
-      deep dip | gauge | 50*72 42*36 47*36 50*9 | 0 | false
-      outage or reset at a low level | gauge | 4*36 0*36 4*73 | 4 | false
-      outage of hours | gauge | 20*36 0*36 26*73 | 6 | false
-      outage of days | gauge | 20*36 0*300 21*9 | 1 | false
-      reset or outage | gauge | 4*36 0*36 10*73 | 10 | false
-      spike | gauge | 100*50 160*8 100*87 | 0 | true
-      long spike | gauge | 100*50 160*50 100*45 | 0 | false
-      spike of days | gauge | 412*50 655.3*216 412*45 | 0 | false
-      rain, then emptied | gauge | 50*50 54*1 58*1 62*50 50*43 | 12 | false
-      overflow | gauge | 30*60 31*6 2.5*6 4.5*73 | 3 | false
-      spike of an empty gauge | gauge | 0*50 60*8 0*87 | 0 | false
-      spike in rain | daily | 0*36 2*36 40*8 6*65 | 6 | false
-      spike on a dry day | daily | 0*36 40*8 0*101 | 0 | false
-      zeros in rain | daily | 0*36 10*36 0*8 15*65 | 15 | false
-      zeros until midnight | daily | 0*72 1*36 3*37 0*36 2*36 0*72 | 5 | false
-      zeros | daily | 0*36 10*36 0*8 10*65 | 10 | true
-      hours of zeros | daily | 0*36 10*36 0*30 10*43 | 10 | false
-      spike | daily | 0*36 10*36 40*8 10*65 | 10 | true
-      correction | daily | 0*36 10*36 4*36 5*37 | 5 | false
-      restart | daily | 0*36 10*36 0*36 2*37 | 12 | true
-      """)
+          daily dip | gauge | 508*72 500.4*36 505.5*36 508*72 500.4*36 505.5*36 508*1 | 0 | true
+          rain before a daily dip | gauge | 508*9 516*63 508*72 516*72 508*72 516*1 | 8 | true
+          deep dip | gauge | 50*72 42*36 47*36 50*9 | 0 | false
+          outage or reset at a low level | gauge | 4*36 0*36 4*73 | 4 | false
+          outage of hours | gauge | 20*36 0*36 26*73 | 6 | false
+          outage of days | gauge | 20*36 0*300 21*9 | 1 | false
+          reset or outage | gauge | 4*36 0*36 10*73 | 10 | false
+          spike | gauge | 100*50 160*8 100*87 | 0 | true
+          long spike | gauge | 100*50 160*50 100*45 | 0 | false
+          spike of days | gauge | 412*50 655.3*216 412*45 | 0 | false
+          rain, then emptied | gauge | 50*50 54*1 58*1 62*50 50*43 | 12 | false
+          overflow | gauge | 30*60 31*6 2.5*6 4.5*73 | 3 | false
+          spike of an empty gauge | gauge | 0*50 60*8 0*87 | 0 | false
+          spike in rain | daily | 0*36 2*36 40*8 6*65 | 6 | false
+          spike on a dry day | daily | 0*36 40*8 0*101 | 0 | false
+          zeros in rain | daily | 0*36 10*36 0*8 15*65 | 15 | false
+          zeros until midnight | daily | 0*72 1*36 3*37 0*36 2*36 0*72 | 5 | false
+          zeros | daily | 0*36 10*36 0*8 10*65 | 10 | true
+          hours of zeros | daily | 0*36 10*36 0*30 10*43 | 10 | false
+          spike | daily | 0*36 10*36 40*8 10*65 | 10 | true
+          correction | daily | 0*36 10*36 4*36 5*37 | 5 | false
+          restart | daily | 0*36 10*36 0*36 2*37 | 12 | true
+          """)
   void countersAdmitDoubt(
       String name, String kind, String readings, double millimetres, boolean certain) {
     long time = START;

@@ -208,30 +208,30 @@ class StatisticsTest {
       delimiter = '|',
       textBlock =
           """
-      var=TMPF&stat=sum | sum has no meaning for TMPF; use min, max, mean
-      var=DRCT&stat=max | max has no meaning for DRCT
-      var=TMPF,precipitation&stat=sum | no meaning for TMPF
-      var=TMPF&stat=mode | median, p0 to p100
-      var=TMPF&zone=denver | America/Denver
-      var=TMPF&zone=Europe/Berlim | Europe/Berlin
-      var=TMPF&every=0ms | not a period
-      var=TMPF&from=201803162215 | is not a time
-      var=TMPF&from=1700000000 | is not a time
-      var=TMPF&every=1M | 3months
-      var=TMPF&every=999999y | not a period
-      var=TMPF&every=hour&stat=hdd | day or longer
-      var=air_temperature.max&every=hour | needs whole days
-      var=TMPF&every=week&normals | recur each year
-      var=TMPF&min-coverage=80 | 0.8 or 80%
-      var=TMPF&day-starts=24:00 | 07:00
-      var=TMPF&from=2020&to=2020&zone=station | later than from
-      var=TMPF&stat=hdd&base=5kt | 65F
-      var=precipitation&where=TMPF>1 | consecutive reports
-      var=raw_report | is text
-      var=wind&sectors=8 | needs the statistic rose
-      var=precipitation&cadence=1h | leave it out
-      stat=min | name 1 to 100 variables
-      """)
+          var=TMPF&stat=sum | sum has no meaning for TMPF; use min, max, mean
+          var=DRCT&stat=max | max has no meaning for DRCT
+          var=TMPF,precipitation&stat=sum | no meaning for TMPF
+          var=TMPF&stat=mode | median, p0 to p100
+          var=TMPF&zone=denver | America/Denver
+          var=TMPF&zone=Europe/Berlim | Europe/Berlin
+          var=TMPF&every=0ms | not a period
+          var=TMPF&from=201803162215 | is not a time
+          var=TMPF&from=1700000000 | is not a time
+          var=TMPF&every=1M | 3months
+          var=TMPF&every=999999y | not a period
+          var=TMPF&every=hour&stat=hdd | day or longer
+          var=air_temperature.max&every=hour | needs whole days
+          var=TMPF&every=week&normals | recur each year
+          var=TMPF&min-coverage=80 | 0.8 or 80%
+          var=TMPF&day-starts=24:00 | 07:00
+          var=TMPF&from=2020&to=2020&zone=station | later than from
+          var=TMPF&stat=hdd&base=5kt | 65F
+          var=precipitation&where=TMPF>1 | consecutive reports
+          var=raw_report | is text
+          var=wind&sectors=8 | needs the statistic rose
+          var=precipitation&cadence=1h | leave it out
+          stat=min | name 1 to 100 variables
+          """)
   void badRequestsSayWhatWouldWork(String query, String message) {
     assertThatThrownBy(() -> Observations.request(query))
         .isInstanceOf(InvalidQueryException.class)

@@ -160,13 +160,12 @@ public final class TrueRain {
     var text = new StringJoiner(" ");
     reports
         .subMap((day - 1) * 1_440 + 1, (day + 2) * 1_440)
-        .forEach(
-            (minute, tenths) -> {
-              Map.Entry<Integer, Integer> before = reports.lowerEntry(minute);
-              if (!tenths.equals(before.getValue()) || minute - before.getKey() > step) {
-                text.add((minute - day * 1_440) + "=" + tenths);
-              }
-            });
+        .forEach((minute, tenths) -> {
+          Map.Entry<Integer, Integer> before = reports.lowerEntry(minute);
+          if (!tenths.equals(before.getValue()) || minute - before.getKey() > step) {
+            text.add((minute - day * 1_440) + "=" + tenths);
+          }
+        });
     return text.toString();
   }
 }

@@ -26,20 +26,18 @@ class TrueRainTest {
 
   static Stream<Arguments> gauges() {
     return Stream.of(TrueRain.Kind.values())
-        .flatMap(
-            kind ->
-                IntStream.range(0, Seeds.count(3, 60)).mapToObj(seed -> Arguments.of(kind, seed)));
+        .flatMap(kind ->
+            IntStream.range(0, Seeds.count(3, 60)).mapToObj(seed -> Arguments.of(kind, seed)));
   }
 
   private TrueRain add(TrueRain.Kind kind, int seed, boolean disturbed) {
     var rain = new TrueRain(kind, seed, disturbed);
-    rain.reports.forEach(
-        (minute, tenths) ->
-            data.add(
-                Observations.STATION,
-                TrueRain.time(minute).toEpochMilli() * 1_000,
-                kind.label,
-                "" + tenths / 10.0));
+    rain.reports.forEach((minute, tenths) ->
+        data.add(
+            Observations.STATION,
+            TrueRain.time(minute).toEpochMilli() * 1_000,
+            kind.label,
+            "" + tenths / 10.0));
     var kinds = new TreeMap<String, NavigableMap<Long, String>>();
     if (!kind.declaration.isEmpty()) {
       kinds.put(kind.attribute(), new TreeMap<>(Map.of(Long.MIN_VALUE, kind.declaration)));
@@ -79,13 +77,12 @@ class TrueRainTest {
     TrueRain rain = add(kind, seed, false);
     assertThat(days(1, TrueRain.DAYS, "stat=sum"))
         .hasSize(TrueRain.DAYS - 1)
-        .allSatisfy(
-            row -> {
-              assertThat(row.values()[0])
-                  .as(row.period())
-                  .isCloseTo(rain.millimetres(day(row), day(row) + 1), within(rain.tolerance()));
-              assertThat(row.coverage()).as(row.period()).isEqualTo(1);
-            });
+        .allSatisfy(row -> {
+          assertThat(row.values()[0])
+              .as(row.period())
+              .isCloseTo(rain.millimetres(day(row), day(row) + 1), within(rain.tolerance()));
+          assertThat(row.coverage()).as(row.period()).isEqualTo(1);
+        });
     assertThat(data.notices).isEmpty();
   }
 
@@ -108,9 +105,8 @@ class TrueRainTest {
 
     var alone = new ArrayList<String>();
     IntStream.range(1, TrueRain.DAYS)
-        .forEach(
-            day ->
-                days(day, day + 1, "stat=sum,doubt,long_sum").forEach(row -> alone.add(text(row))));
+        .forEach(day ->
+            days(day, day + 1, "stat=sum,doubt,long_sum").forEach(row -> alone.add(text(row))));
     assertThat(alone).containsExactlyElementsOf(all.stream().map(TrueRainTest::text).toList());
 
     double withLeftOver =

@@ -56,17 +56,16 @@ public record Citation(
 
   public String text() {
     var text = new StringBuilder();
-    networks.forEach(
-        (network, about) -> {
-          text.append("Network ").append(network).append('\n');
-          line(text, "Cite as", about.citation());
-          line(text, "Title", about.title());
-          line(text, "Institution", about.institution());
-          line(text, "DOI", about.doiUrl());
-          line(text, "Contact", about.contact());
-          line(text, "Licence", licence(network).isEmpty() ? "not stated" : licence(network));
-          text.append('\n');
-        });
+    networks.forEach((network, about) -> {
+      text.append("Network ").append(network).append('\n');
+      line(text, "Cite as", about.citation());
+      line(text, "Title", about.title());
+      line(text, "Institution", about.institution());
+      line(text, "DOI", about.doiUrl());
+      line(text, "Contact", about.contact());
+      line(text, "Licence", licence(network).isEmpty() ? "not stated" : licence(network));
+      text.append('\n');
+    });
     return text + origin + "\n";
   }
 
@@ -104,14 +103,13 @@ public record Citation(
     if (networks.values().stream().anyMatch(about -> !about.doi().isEmpty())) {
       lines.add("identifiers:");
     }
-    networks.forEach(
-        (network, about) -> {
-          if (!about.doi().isEmpty()) {
-            lines.add("  - type: doi");
-            lines.add(entry("    value", about.doi()));
-            lines.add(entry("    description", "Network " + network));
-          }
-        });
+    networks.forEach((network, about) -> {
+      if (!about.doi().isEmpty()) {
+        lines.add("  - type: doi");
+        lines.add(entry("    value", about.doi()));
+        lines.add(entry("    description", "Network " + network));
+      }
+    });
     return Optional.of(String.join("\n", lines) + "\n");
   }
 
@@ -123,23 +121,22 @@ public record Citation(
   /** What a repository will ask for and the configuration lacks, as lines for the user. */
   public List<String> missing() {
     var lacking = new TreeMap<String, List<String>>();
-    networks.forEach(
-        (network, about) -> {
-          var keys = new ArrayList<String>();
-          if (about.title().isEmpty()) {
-            keys.add("title");
-          }
-          if (about.institution().isEmpty()) {
-            keys.add("institution");
-          }
-          SortedSet<String> own = licences.get(network);
-          if (own == null || own.contains("")) {
-            keys.add("licence");
-          }
-          if (!keys.isEmpty()) {
-            lacking.computeIfAbsent(String.join(", ", keys), all -> new ArrayList<>()).add(network);
-          }
-        });
+    networks.forEach((network, about) -> {
+      var keys = new ArrayList<String>();
+      if (about.title().isEmpty()) {
+        keys.add("title");
+      }
+      if (about.institution().isEmpty()) {
+        keys.add("institution");
+      }
+      SortedSet<String> own = licences.get(network);
+      if (own == null || own.contains("")) {
+        keys.add("licence");
+      }
+      if (!keys.isEmpty()) {
+        lacking.computeIfAbsent(String.join(", ", keys), all -> new ArrayList<>()).add(network);
+      }
+    });
     var lines = new ArrayList<String>();
     lacking.forEach((keys, ids) -> lines.add(subject(ids) + " no " + keys));
     if (!lines.isEmpty()) {

@@ -111,15 +111,14 @@ public record Snapshot(
     if (commitRead == commit) {
       return;
     }
-    after.days.forEach(
-        (day, state) -> {
-          if (state.version() > commit || (state.isPartial() && !state.equals(days.get(day)))) {
-            throw new ExportException(
-                ("%s changed during the export, and the cluster no longer keeps commit %d; run it"
-                        + " again, or lengthen the setting history")
-                    .formatted(day, commit));
-          }
-        });
+    after.days.forEach((day, state) -> {
+      if (state.version() > commit || (state.isPartial() && !state.equals(days.get(day)))) {
+        throw new ExportException(
+            ("%s changed during the export, and the cluster no longer keeps commit %d; run it"
+                    + " again, or lengthen the setting history")
+                .formatted(day, commit));
+      }
+    });
   }
 
   /** Why this cannot be a later state of the store that a manifest was written from. */

@@ -103,17 +103,16 @@ public final class FastFailover implements Closeable {
   private void runRound(String leader, long term, int number) {
     CompletableFuture.completedFuture(leader)
         .thenCompose(exited -> poll(exited, term))
-        .whenComplete(
-            (ignored, failure) -> {
-              if (failure != null && number == 1 && !closed) {
-                LOG.warn("cannot query the other members about node {}", leader, failure);
-              }
-              if (number < ROUNDS_MAX && follows(leader, term)) {
-                retryExecutor.execute(() -> runRound(leader, term, number + 1));
-              } else { // a false alarm must not hide a true one of the same term
-                pollingTerm.compareAndSet(term, term - 1);
-              }
-            });
+        .whenComplete((ignored, failure) -> {
+          if (failure != null && number == 1 && !closed) {
+            LOG.warn("cannot query the other members about node {}", leader, failure);
+          }
+          if (number < ROUNDS_MAX && follows(leader, term)) {
+            retryExecutor.execute(() -> runRound(leader, term, number + 1));
+          } else { // a false alarm must not hide a true one of the same term
+            pollingTerm.compareAndSet(term, term - 1);
+          }
+        });
   }
 
   private boolean follows(String leader, long term) {
@@ -158,18 +157,17 @@ public final class FastFailover implements Closeable {
     }
     return calls
         .isGone(leader)
-        .thenApply(
-            gone -> {
-              if (!gone) {
-                return new byte[] {NO};
-              }
-              if (promptedTerm.getAndSet(term) != term) {
-                onPeerExit(leader);
-              }
-              ByteBuffer reply = ByteBuffer.allocate(1 + CandidateRank.BYTES).put(GONE);
-              voter.rank().write(reply);
-              return reply.array();
-            });
+        .thenApply(gone -> {
+          if (!gone) {
+            return new byte[] {NO};
+          }
+          if (promptedTerm.getAndSet(term) != term) {
+            onPeerExit(leader);
+          }
+          ByteBuffer reply = ByteBuffer.allocate(1 + CandidateRank.BYTES).put(GONE);
+          voter.rank().write(reply);
+          return reply.array();
+        });
   }
 
   private static byte[] encodeRequest(String leader, long term) {

@@ -274,14 +274,12 @@ final class JoinHandler {
       } catch (RuntimeException e) {
         result = CompletableFuture.failedFuture(e);
       }
-      result.whenComplete(
-          (done, failure) -> {
-            changing.set(false);
-            if (failure != null) {
-              LOG.warn(
-                  "{}: not complete yet, will be retried: {}", description, failure.toString());
-            }
-          });
+      result.whenComplete((done, failure) -> {
+        changing.set(false);
+        if (failure != null) {
+          LOG.warn("{}: not complete yet, will be retried: {}", description, failure.toString());
+        }
+      });
     }
     return Verdict.UNDER_WAY;
   }

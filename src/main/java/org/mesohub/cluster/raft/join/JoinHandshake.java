@@ -205,11 +205,10 @@ public final class JoinHandshake {
               early -> early.failed() && isLeaderPending(pending) ? all : Future.succeededFuture())
           .transform(ignored -> broadcaster.tallyReceived(pending, incarnation))
           .onSuccess(this::reopenOrRejoin)
-          .onFailure(
-              failure -> { // disk full: a later round records the incarnations
-                LOG.warn("cannot record the results of the join handshake", failure);
-                mayOpen.tryComplete(incarnation.standing() != Standing.MEMBER);
-              });
+          .onFailure(failure -> { // disk full: a later round records the incarnations
+            LOG.warn("cannot record the results of the join handshake", failure);
+            mayOpen.tryComplete(incarnation.standing() != Standing.MEMBER);
+          });
     } else {
       helloRound();
     }
@@ -242,12 +241,11 @@ public final class JoinHandshake {
     Optional<String> conflict = startupCheck.conflict(tally);
     if (conflict.isPresent() || damage != null) {
       vertx
-          .executeBlocking(
-              () -> {
-                conflict.ifPresent(this::retire);
-                incarnation = Incarnation.lost();
-                return incarnation;
-              })
+          .executeBlocking(() -> {
+            conflict.ifPresent(this::retire);
+            incarnation = Incarnation.lost();
+            return incarnation;
+          })
           .onSuccess(lost -> helloRound())
           .onFailure(mayOpen::tryFail);
     } else if (incarnation.standing() == Standing.MEMBER
@@ -256,13 +254,12 @@ public final class JoinHandshake {
       LOG.warn(
           "node {} was removed from the cluster; it restarts with an empty log", config.nodeId());
       vertx
-          .executeBlocking(
-              () -> {
-                releaseLog(tally);
-                incarnation = Incarnation.replace(config.raftFolder(), config.groupFolder());
-                incarnations.clear();
-                return incarnation;
-              })
+          .executeBlocking(() -> {
+            releaseLog(tally);
+            incarnation = Incarnation.replace(config.raftFolder(), config.groupFolder());
+            incarnations.clear();
+            return incarnation;
+          })
           .onSuccess(fresh -> helloRound())
           .onFailure(mayOpen::tryFail);
     } else {
@@ -314,11 +311,10 @@ public final class JoinHandshake {
     Optional<String> conflict = open.reign() > 0 ? Optional.empty() : check.conflict(responses);
     return conflict.isEmpty()
         ? Future.succeededFuture(check.isConfirmed(responses))
-        : vertx.executeBlocking(
-            () -> {
-              retire(conflict.get());
-              return false;
-            });
+        : vertx.executeBlocking(() -> {
+          retire(conflict.get());
+          return false;
+        });
   }
 
   private void compareWithLeader(RatisLog open, DivergenceCheck check, long term, int attempts) {
@@ -327,13 +323,11 @@ public final class JoinHandshake {
     }
     broadcast(Step.HELLO)
         .compose(responses -> compare(open, check, responses))
-        .onComplete(
-            confirmed -> {
-              if (confirmed.failed() || !confirmed.result()) {
-                schedule(
-                    COMPARISON_PAUSE_MS, () -> compareWithLeader(open, check, term, attempts - 1));
-              }
-            });
+        .onComplete(confirmed -> {
+          if (confirmed.failed() || !confirmed.result()) {
+            schedule(COMPARISON_PAUSE_MS, () -> compareWithLeader(open, check, term, attempts - 1));
+          }
+        });
   }
 
   /** Whether the last known membership marks this node for removal. */
@@ -355,16 +349,15 @@ public final class JoinHandshake {
     int threshold = Math.max(1, voters - JoinTally.confirmationsNeeded(voters));
     int[] objections = new int[1];
     for (Future<Optional<GreetingAnswer>> future : pending) {
-      future.onSuccess(
-          response -> {
-            if (response.isEmpty() || response.get().getVerdict() != Verdict.FORGOTTEN) {
-              return;
-            }
-            boolean superseded = response.get().getMetLife() > generation;
-            if (++objections[0] == threshold || superseded) {
-              action.run();
-            }
-          });
+      future.onSuccess(response -> {
+        if (response.isEmpty() || response.get().getVerdict() != Verdict.FORGOTTEN) {
+          return;
+        }
+        boolean superseded = response.get().getMetLife() > generation;
+        if (++objections[0] == threshold || superseded) {
+          action.run();
+        }
+      });
     }
   }
 
@@ -375,16 +368,15 @@ public final class JoinHandshake {
     if (retired != null) {
       opened.restart(retired);
     }
-    opened.onLeader(
-        change -> {
-          if (incarnation.standing() == Standing.MEMBER
-              && !change.leaderId().isEmpty()
-              && !change.leaderId().equals(config.nodeId())) {
-            DivergenceCheck check = startupCheck.and(opened.history());
-            long term = opened.status().term();
-            schedule(PAUSE_MS, () -> compareWithLeader(opened, check, term, COMPARISONS_MAX));
-          }
-        });
+    opened.onLeader(change -> {
+      if (incarnation.standing() == Standing.MEMBER
+          && !change.leaderId().isEmpty()
+          && !change.leaderId().equals(config.nodeId())) {
+        DivergenceCheck check = startupCheck.and(opened.history());
+        long term = opened.status().term();
+        schedule(PAUSE_MS, () -> compareWithLeader(opened, check, term, COMPARISONS_MAX));
+      }
+    });
   }
 
   /**
@@ -407,25 +399,24 @@ public final class JoinHandshake {
       return;
     }
     broadcast(Step.HELLO)
-        .onSuccess(
-            tally -> {
-              if (mayOpen.future().isComplete()) {
-                return;
-              }
-              seenGeneration = Math.max(seenGeneration, tally.seenGeneration());
-              if (tally.isConfirmedNonVoter() && !tally.hasIncarnationMismatch()) {
-                open(seenGeneration == 0 ? Standing.ADDED : Standing.JOINING, tally);
-              } else if (isQuorumLost(tally)) {
-                mayOpen.tryFail(new IllegalStateException(damage + ". " + NO_QUORUM));
-              } else if (tally.any(Verdict.FORGOTTEN)) {
-                leaveRound();
-              } else if (incarnation.standing() == Standing.NEW && tally.canBootstrap(config)) {
-                open(Standing.MEMBER, tally);
-              } else {
-                warnPeriodically(reasonToWait(tally), tally);
-                schedule(PAUSE_MS, this::helloRound);
-              }
-            })
+        .onSuccess(tally -> {
+          if (mayOpen.future().isComplete()) {
+            return;
+          }
+          seenGeneration = Math.max(seenGeneration, tally.seenGeneration());
+          if (tally.isConfirmedNonVoter() && !tally.hasIncarnationMismatch()) {
+            open(seenGeneration == 0 ? Standing.ADDED : Standing.JOINING, tally);
+          } else if (isQuorumLost(tally)) {
+            mayOpen.tryFail(new IllegalStateException(damage + ". " + NO_QUORUM));
+          } else if (tally.any(Verdict.FORGOTTEN)) {
+            leaveRound();
+          } else if (incarnation.standing() == Standing.NEW && tally.canBootstrap(config)) {
+            open(Standing.MEMBER, tally);
+          } else {
+            warnPeriodically(reasonToWait(tally), tally);
+            schedule(PAUSE_MS, this::helloRound);
+          }
+        })
         .onFailure(this::retryRound);
   }
 
@@ -455,20 +446,18 @@ public final class JoinHandshake {
 
   private void open(Standing standing, JoinTally responses) {
     vertx
-        .executeBlocking(
-            () -> {
-              boolean joins = standing != Standing.MEMBER;
-              if (joins) {
-                releaseLog(responses);
-              }
-              incarnation =
-                  incarnation.transition(config.raftFolder(), standing, seenGeneration + 1);
-              if (joins) {
-                RaftFolder.deleteLog(config.raftFolder(), config.groupFolder());
-                incarnations.clear(); // records of other new nodes are obsolete
-              }
-              return joins;
-            })
+        .executeBlocking(() -> {
+          boolean joins = standing != Standing.MEMBER;
+          if (joins) {
+            releaseLog(responses);
+          }
+          incarnation = incarnation.transition(config.raftFolder(), standing, seenGeneration + 1);
+          if (joins) {
+            RaftFolder.deleteLog(config.raftFolder(), config.groupFolder());
+            incarnations.clear(); // records of other new nodes are obsolete
+          }
+          return joins;
+        })
         .onSuccess(mayOpen::tryComplete)
         .onFailure(mayOpen::tryFail);
   }
@@ -479,22 +468,21 @@ public final class JoinHandshake {
    */
   private void leaveRound() {
     broadcast(Step.LEAVE)
-        .onSuccess(
-            tally -> {
-              leaderlessRounds =
-                  tally.isLeaderless(membership.now().others()) ? leaderlessRounds + 1 : 0;
-              if (voteLost && leaderlessRounds >= LEADERLESS_ROUNDS) {
-                resumeInLaterTerm();
-                return;
-              }
-              warnPeriodically(
-                  tally.any(Verdict.ALIVE)
-                      ? "was lost, but two processes may run under its id: stop one of them"
-                      : "was lost; it opens when enough members confirm that the previous"
-                          + " incarnation was removed from the voters, which requires a leader",
-                  tally);
-              schedule(PAUSE_MS, this::helloRound);
-            })
+        .onSuccess(tally -> {
+          leaderlessRounds =
+              tally.isLeaderless(membership.now().others()) ? leaderlessRounds + 1 : 0;
+          if (voteLost && leaderlessRounds >= LEADERLESS_ROUNDS) {
+            resumeInLaterTerm();
+            return;
+          }
+          warnPeriodically(
+              tally.any(Verdict.ALIVE)
+                  ? "was lost, but two processes may run under its id: stop one of them"
+                  : "was lost; it opens when enough members confirm that the previous"
+                      + " incarnation was removed from the voters, which requires a leader",
+              tally);
+          schedule(PAUSE_MS, this::helloRound);
+        })
         .onFailure(this::retryRound);
   }
 
@@ -505,18 +493,15 @@ public final class JoinHandshake {
   private void resumeInLaterTerm() {
     broadcaster
         .latestTerm()
-        .compose(
-            term ->
-                vertx.executeBlocking(
-                    () -> {
-                      long now = clockMicros.getAsLong();
-                      HardStateRecovery.resumeInLaterTerm(
-                          config.groupFolder(), config.nodeId(), term, now);
-                      voteLost = false;
-                      damage = null;
-                      incarnation = Incarnation.of(config.raftFolder(), config.groupFolder());
-                      return incarnation;
-                    }))
+        .compose(term ->
+            vertx.executeBlocking(() -> {
+              long now = clockMicros.getAsLong();
+              HardStateRecovery.resumeInLaterTerm(config.groupFolder(), config.nodeId(), term, now);
+              voteLost = false;
+              damage = null;
+              incarnation = Incarnation.of(config.raftFolder(), config.groupFolder());
+              return incarnation;
+            }))
         .onSuccess(voter -> mayOpen())
         .onFailure(this::retryRound);
   }
@@ -551,11 +536,10 @@ public final class JoinHandshake {
         .awaitTally(pending, self)
         .compose(tally -> compare(open, check, tally).map(tally))
         .compose(tally -> joining ? completeJoin(tally) : rejoinIfRemoved(tally))
-        .onComplete(
-            done -> {
-              boolean settled = done.succeeded() && done.result();
-              schedule(settled ? MEMBER_PAUSE_MS : PAUSE_MS, this::periodicRound);
-            });
+        .onComplete(done -> {
+          boolean settled = done.succeeded() && done.result();
+          schedule(settled ? MEMBER_PAUSE_MS : PAUSE_MS, this::periodicRound);
+        });
   }
 
   private Future<Boolean> completeJoin(JoinTally tally) {
@@ -567,13 +551,11 @@ public final class JoinHandshake {
       return Future.succeededFuture(false);
     }
     LOG.info("node {} is a voter", config.nodeId());
-    return vertx.executeBlocking(
-        () -> {
-          incarnation =
-              incarnation.transition(
-                  config.raftFolder(), Standing.MEMBER, incarnation.generation());
-          return false; // announce the new state promptly
-        });
+    return vertx.executeBlocking(() -> {
+      incarnation =
+          incarnation.transition(config.raftFolder(), Standing.MEMBER, incarnation.generation());
+      return false; // announce the new state promptly
+    });
   }
 
   /**

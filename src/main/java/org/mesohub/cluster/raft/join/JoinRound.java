@@ -99,10 +99,9 @@ final class JoinRound {
   Future<Long> latestTerm() {
     List<Future<Long>> terms =
         membership.now().others().stream()
-            .map(
-                peer ->
-                    Future.fromCompletionStage(calls.term(peer.id()), vertx.getOrCreateContext())
-                        .otherwise(0L))
+            .map(peer ->
+                Future.fromCompletionStage(calls.term(peer.id()), vertx.getOrCreateContext())
+                    .otherwise(0L))
             .toList();
     return Future.join(terms).map(all -> terms.stream().mapToLong(Future::result).max().orElse(0));
   }
@@ -118,12 +117,11 @@ final class JoinRound {
   Future<JoinTally> tallyReceived(
       Map<String, Future<Optional<GreetingAnswer>>> pending, Incarnation self) {
     Map<String, GreetingAnswer> responses = new LinkedHashMap<>();
-    pending.forEach(
-        (peer, future) -> {
-          if (future.succeeded()) {
-            future.result().ifPresent(response -> responses.put(peer, response));
-          }
-        });
+    pending.forEach((peer, future) -> {
+      if (future.succeeded()) {
+        future.result().ifPresent(response -> responses.put(peer, response));
+      }
+    });
     removeOlderMembers(responses);
     return vertx.executeBlocking(() -> recordResponses(responses, self));
   }

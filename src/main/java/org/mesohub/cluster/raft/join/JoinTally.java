@@ -85,12 +85,11 @@ record JoinTally(String node, Map<String, GreetingAnswer> responses) {
    */
   Map<String, LogHistory> leaderHistories() {
     Map<String, LogHistory> histories = new TreeMap<>();
-    responses.forEach(
-        (id, response) -> {
-          if (response.hasLeaderHistory()) {
-            histories.put(id, LogHistory.fromProto(response.getLeaderHistory()));
-          }
-        });
+    responses.forEach((id, response) -> {
+      if (response.hasLeaderHistory()) {
+        histories.put(id, LogHistory.fromProto(response.getLeaderHistory()));
+      }
+    });
     return histories;
   }
 
@@ -110,13 +109,12 @@ record JoinTally(String node, Map<String, GreetingAnswer> responses) {
   public String toString() {
     return responses.entrySet().stream()
         .sorted(Map.Entry.comparingByKey())
-        .map(
-            entry ->
-                entry.getKey()
-                    + ": "
-                    + entry.getValue().getVerdict()
-                    + " of "
-                    + entry.getValue().getVotersList())
+        .map(entry ->
+            entry.getKey()
+                + ": "
+                + entry.getValue().getVerdict()
+                + " of "
+                + entry.getValue().getVotersList())
         .collect(Collectors.joining(", ", "{", "}"));
   }
 }

@@ -29,15 +29,14 @@ final class QuorumLoss {
   boolean isPermanent(JoinTally responses, int members, long nowNanos) {
     responses
         .responses()
-        .forEach(
-            (id, response) -> {
-              Standing standing = response.getStanding();
-              if (standing == Standing.NEW || standing == Standing.JOINING) {
-                withoutLog.add(id);
-              } else {
-                withoutLog.remove(id);
-              }
-            });
+        .forEach((id, response) -> {
+          Standing standing = response.getStanding();
+          if (standing == Standing.NEW || standing == Standing.JOINING) {
+            withoutLog.add(id);
+          } else {
+            withoutLog.remove(id);
+          }
+        });
     boolean noQuorum =
         responses.responses().values().stream().noneMatch(GreetingAnswer::getCurrent)
             && 2 * (members - 1 - withoutLog.size()) <= members;

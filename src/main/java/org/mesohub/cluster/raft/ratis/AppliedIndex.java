@@ -14,12 +14,11 @@ public final class AppliedIndex {
 
   void advance(long index) {
     applied = index;
-    waiting.forEach(
-        (read, wanted) -> {
-          if (wanted <= index) {
-            read.complete(null);
-          }
-        });
+    waiting.forEach((read, wanted) -> {
+      if (wanted <= index) {
+        read.complete(null);
+      }
+    });
   }
 
   /** Completes, possibly on the applying thread, when an index is applied. */
@@ -31,17 +30,16 @@ public final class AppliedIndex {
     }
     var result = new CompletableFuture<Void>();
     read.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-        .whenComplete(
-            (done, late) -> {
-              waiting.remove(read);
-              if (late == null) {
-                result.complete(null);
-              } else {
-                String text = "this node has not applied log entry " + index + " yet; try again";
-                result.completeExceptionally(
-                    new LogException(LogException.Reason.NOT_LEADER, text, late));
-              }
-            });
+        .whenComplete((done, late) -> {
+          waiting.remove(read);
+          if (late == null) {
+            result.complete(null);
+          } else {
+            String text = "this node has not applied log entry " + index + " yet; try again";
+            result.completeExceptionally(
+                new LogException(LogException.Reason.NOT_LEADER, text, late));
+          }
+        });
     return result;
   }
 }

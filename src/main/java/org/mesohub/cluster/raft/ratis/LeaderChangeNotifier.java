@@ -27,19 +27,17 @@ public final class LeaderChangeNotifier implements AutoCloseable {
   }
 
   public void add(Consumer<LeaderChange> listener) {
-    run(
-        () -> {
-          listeners.add(listener);
-          publish(listener, latest);
-        });
+    run(() -> {
+      listeners.add(listener);
+      publish(listener, latest);
+    });
   }
 
   public void publish(LeaderChange change) {
-    run(
-        () -> {
-          latest = change;
-          listeners.forEach(listener -> publish(listener, change));
-        });
+    run(() -> {
+      latest = change;
+      listeners.forEach(listener -> publish(listener, change));
+    });
   }
 
   private void run(Runnable work) {

@@ -193,11 +193,10 @@ public final class ProposalBatcher implements AutoCloseable {
       if (!outcome.isDone()) {
         List<Waiter> proposed = batch;
         CompletableFuture<List<byte[]>> awaited = outcome;
-        outcome.whenComplete(
-            (results, failure) -> {
-              finishBatch(proposed, entries.size(), awaited);
-              proposeQueued();
-            });
+        outcome.whenComplete((results, failure) -> {
+          finishBatch(proposed, entries.size(), awaited);
+          proposeQueued();
+        });
         return;
       }
       finishBatch(batch, entries.size(), outcome);

@@ -47,15 +47,14 @@ public final class ReadBarrier implements Closeable {
     var passed = new CompletableFuture<Void>();
     readIndex
         .confirm()
-        .whenComplete(
-            (confirmed, failure) -> {
-              if (failure == null) {
-                passed.complete(null);
-              } else {
-                // Leave the bus thread: proposing may block on Ratis' locks.
-                CompletableFuture.runAsync(() -> commitBarrierEntry(passed));
-              }
-            });
+        .whenComplete((confirmed, failure) -> {
+          if (failure == null) {
+            passed.complete(null);
+          } else {
+            // Leave the bus thread: proposing may block on Ratis' locks.
+            CompletableFuture.runAsync(() -> commitBarrierEntry(passed));
+          }
+        });
     return passed;
   }
 
@@ -67,13 +66,12 @@ public final class ReadBarrier implements Closeable {
   private void commitBarrierEntry(CompletableFuture<Void> passed) {
     batcher
         .barrier()
-        .whenComplete(
-            (ignored, failure) -> {
-              if (failure == null) {
-                passed.complete(null);
-              } else {
-                passed.completeExceptionally(failure);
-              }
-            });
+        .whenComplete((ignored, failure) -> {
+          if (failure == null) {
+            passed.complete(null);
+          } else {
+            passed.completeExceptionally(failure);
+          }
+        });
   }
 }

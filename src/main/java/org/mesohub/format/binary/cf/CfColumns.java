@@ -170,15 +170,13 @@ public final class CfColumns {
     Heading heading = Heading.of(name, units);
     return ColumnNames.dictionary(heading)
         .or(() -> HeadingVocabulary.column(heading))
-        .or(
-            () ->
-                ColumnNames.code(name)
-                    .filter(code -> ColumnNames.isDistinctCode(name))
-                    .flatMap(
-                        code ->
-                            units.isEmpty()
-                                ? Optional.of(code)
-                                : UnitNames.code(units, code.unit()).map(code::withUnit)));
+        .or(() ->
+            ColumnNames.code(name)
+                .filter(code -> ColumnNames.isDistinctCode(name))
+                .flatMap(code ->
+                    units.isEmpty()
+                        ? Optional.of(code)
+                        : UnitNames.code(units, code.unit()).map(code::withUnit)));
   }
 
   /** The dictionary's column before method, unit and coordinates apply; null if there is none. */

@@ -87,13 +87,12 @@ public record CfVariable(
                 .flatMap(CfVariable::coordinates)
                 .noneMatch(vertical.get(0).name::equals);
     return all.stream()
-        .<@Nullable CfVariable>map(
-            variable -> {
-              Set<String> named = variable.coordinates().collect(Collectors.toSet());
-              List<CfVariable> own =
-                  vertical.stream().filter(one -> isShared || named.contains(one.name)).toList();
-              return own.size() == 1 ? own.get(0) : null;
-            })
+        .<@Nullable CfVariable>map(variable -> {
+          Set<String> named = variable.coordinates().collect(Collectors.toSet());
+          List<CfVariable> own =
+              vertical.stream().filter(one -> isShared || named.contains(one.name)).toList();
+          return own.size() == 1 ? own.get(0) : null;
+        })
         .toList();
   }
 }

@@ -93,11 +93,10 @@ final class Udunits {
     }
     return UnitNames.code(POSITION.matcher(units).matches() ? "deg" : units, variable.unit())
         .map(code -> PRODUCTS.getOrDefault("s: " + code + "1", new Scaled(code, 1, 1)))
-        .or(
-            () ->
-                factors(units)
-                    .filter(factors -> !SOLID.contains(variable.id()))
-                    .map(factors -> PRODUCTS.get(variable.unit() + ": " + factors)));
+        .or(() ->
+            factors(units)
+                .filter(factors -> !SOLID.contains(variable.id()))
+                .map(factors -> PRODUCTS.get(variable.unit() + ": " + factors)));
   }
 
   /** {@code kg1 m-2 s-1} for {@code kg/m^2/s}; empty if the text is no such product. */

@@ -67,12 +67,11 @@ final class WeewxDays extends ForwardingSink {
     return options.withAnswers(
         options
             .answers()
-            .withLines(
-                (network, headings) -> {
-                  String lines = options.answers().lines(network, headings);
-                  stated.append(lines);
-                  return lines;
-                }));
+            .withLines((network, headings) -> {
+              String lines = options.answers().lines(network, headings);
+              stated.append(lines);
+              return lines;
+            }));
   }
 
   @Override
@@ -142,36 +141,31 @@ final class WeewxDays extends ForwardingSink {
       byStart.put(
           days.getLong(1), new double[] {number(days, 2), number(days, 3), number(days, 4)});
     }
-    byStart.forEach(
-        (start, day) -> {
-          // The next day's start shows a change of the clocks.
-          Long next = byStart.higherKey(start);
-          long end =
-              next != null && Math.abs(next - start - DAY_SECONDS) <= 3_600
-                  ? next
-                  : start + DAY_SECONDS;
-          long micros = TimeUnit.SECONDS.toMicros(end - 60);
-          if (micros <= lastMicros
-              && TimeRange.ALL.contains(micros)
-              && day[2] >= COVERED_MIN * DAY_SECONDS) {
-            rows.addRow(rows.station(station), micros);
-            for (int i = 0; i < 2; i++) {
-              Column column = read.withVariable(table.extremes.get(i)).withInterval(DAY_SECONDS);
-              double value = day[i];
-              if (VariableDictionary.range(column)
-                  .filter(range -> range.contains(value))
-                  .isPresent()) {
-                Decimal number =
-                    new Decimal(1, 0)
-                        .times(
-                            BigDecimal.valueOf(value)
-                                .round(new MathContext(7))
-                                .stripTrailingZeros());
-                rows.decimal(rows.column(column), number.unscaled(), number.state());
-              }
-            }
+    byStart.forEach((start, day) -> {
+      // The next day's start shows a change of the clocks.
+      Long next = byStart.higherKey(start);
+      long end =
+          next != null && Math.abs(next - start - DAY_SECONDS) <= 3_600
+              ? next
+              : start + DAY_SECONDS;
+      long micros = TimeUnit.SECONDS.toMicros(end - 60);
+      if (micros <= lastMicros
+          && TimeRange.ALL.contains(micros)
+          && day[2] >= COVERED_MIN * DAY_SECONDS) {
+        rows.addRow(rows.station(station), micros);
+        for (int i = 0; i < 2; i++) {
+          Column column = read.withVariable(table.extremes.get(i)).withInterval(DAY_SECONDS);
+          double value = day[i];
+          if (VariableDictionary.range(column).filter(range -> range.contains(value)).isPresent()) {
+            Decimal number =
+                new Decimal(1, 0)
+                    .times(
+                        BigDecimal.valueOf(value).round(new MathContext(7)).stripTrailingZeros());
+            rows.decimal(rows.column(column), number.unscaled(), number.state());
           }
-        });
+        }
+      }
+    });
   }
 
   private static double number(ResultSet row, int position) throws SQLException {

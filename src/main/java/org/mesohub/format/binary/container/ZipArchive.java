@@ -38,12 +38,11 @@ public final class ZipArchive {
         "the directory of the zip archive",
         "put it in parts, or as a tar archive");
     this.zip =
-        decoding.call(
-            () ->
-                ZipFile.builder()
-                    .setSeekableByteChannel(input.channel())
-                    .setIgnoreLocalFileHeader(true)
-                    .get());
+        decoding.call(() ->
+            ZipFile.builder()
+                .setSeekableByteChannel(input.channel())
+                .setIgnoreLocalFileHeader(true)
+                .get());
     this.entries = Collections.list(zip.getEntries());
     if ((short) entries.size() != (short) directory.entries()) {
       throw decoding.damaged(

@@ -47,13 +47,12 @@ final class Geometry {
   Geometry(Header header, Variable time) {
     this.header = header;
     this.link =
-        find(
-            v ->
-                v.shape().size() == 1
-                    && v.type() != Header.Type.CHAR
-                    && time.shape().size() == 1
-                    && (v.text("sample_dimension").equals(time.shape().get(0).name())
-                        || (isIndex(v) && v.shape().equals(time.shape()))));
+        find(v ->
+            v.shape().size() == 1
+                && v.type() != Header.Type.CHAR
+                && time.shape().size() == 1
+                && (v.text("sample_dimension").equals(time.shape().get(0).name())
+                    || (isIndex(v) && v.shape().equals(time.shape()))));
     Dimension found = link == null ? arrayStations(time) : raggedStations(link);
     List<Dimension> others = time.shape().stream().filter(one -> !one.equals(found)).toList();
     this.stations = found;
@@ -120,9 +119,8 @@ final class Geometry {
 
   static boolean isPosition(CfVariable variable) {
     return Stream.of(Heading.of(variable.name()).key(), variable.attribute().apply("standard_name"))
-        .anyMatch(
-            name ->
-                LATITUDE.contains(name) || LONGITUDE.contains(name) || ELEVATION.contains(name));
+        .anyMatch(name ->
+            LATITUDE.contains(name) || LONGITUDE.contains(name) || ELEVATION.contains(name));
   }
 
   private static boolean isNamed(Variable variable, Set<String> names) {

@@ -51,27 +51,25 @@ final class Hdf5Header {
     Map<String, Node> children = DECODING.call(() -> new TreeMap<>(file.getChildren()));
     Map<DatasetBase, List<String>> axes = new LinkedHashMap<>();
     var skipped = new ArrayList<String>();
-    children.forEach(
-        (name, node) -> {
-          if (node instanceof DatasetBase data
-              && DECODING.call(() -> Hdf5Datasets.tableType(data.getDataType()) != null)) {
-            namesByAddress.put(data.getAddress(), name);
-            axes.put(data, List.of());
-          } else {
-            skipped.add(name);
-          }
-        });
+    children.forEach((name, node) -> {
+      if (node instanceof DatasetBase data
+          && DECODING.call(() -> Hdf5Datasets.tableType(data.getDataType()) != null)) {
+        namesByAddress.put(data.getAddress(), name);
+        axes.put(data, List.of());
+      } else {
+        skipped.add(name);
+      }
+    });
     axes.replaceAll((data, none) -> DECODING.call(() -> axes(data)));
     var variables = new ArrayList<Variable>();
-    axes.forEach(
-        (data, names) -> {
-          Variable variable = DECODING.call(() -> variable(data, names));
-          if (!variable.text("NAME").startsWith(ONLY_DIMENSION)) {
-            variables.add(variable);
-            datasets.put(variable.name(), data);
-          }
-          sink.checkpoint(0);
-        });
+    axes.forEach((data, names) -> {
+      Variable variable = DECODING.call(() -> variable(data, names));
+      if (!variable.text("NAME").startsWith(ONLY_DIMENSION)) {
+        variables.add(variable);
+        datasets.put(variable.name(), data);
+      }
+      sink.checkpoint(0);
+    });
     var texts = new HashMap<String, String>();
     DECODING.call(() -> attributes(file, texts));
     this.header = new Header(0, variables, texts);

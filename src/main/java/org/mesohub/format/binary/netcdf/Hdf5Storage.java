@@ -114,13 +114,12 @@ public final class Hdf5Storage implements Storage {
 
     @Override
     public double number(long index) {
-      return DECODING.call(
-          () -> {
-            ByteBuffer from = locate(index);
-            return from == null
-                ? Double.NaN
-                : Hdf5Datasets.number(variable.type(), stored, from, offset);
-          });
+      return DECODING.call(() -> {
+        ByteBuffer from = locate(index);
+        return from == null
+            ? Double.NaN
+            : Hdf5Datasets.number(variable.type(), stored, from, offset);
+      });
     }
 
     @Override

@@ -162,12 +162,11 @@ public record Header(long records, List<Variable> variables, Map<String, String>
     long[] sizes =
         variables.stream()
             .filter(Variable::isRecord)
-            .mapToLong(
-                v ->
-                    v.dimensions.stream()
-                        .skip(1)
-                        .mapToLong(Dimension::length)
-                        .reduce(v.type.bytes, Math::multiplyExact))
+            .mapToLong(v ->
+                v.dimensions.stream()
+                    .skip(1)
+                    .mapToLong(Dimension::length)
+                    .reduce(v.type.bytes, Math::multiplyExact))
             .toArray();
     long sum = 0;
     for (long size : sizes) {

@@ -147,11 +147,10 @@ final class NetcdfTable {
       throw new FormatException(PutCode.NETCDF_LACKS_IDS.of(geometry.length(geometry.stations)));
     }
     // An id without a value only carries attributes.
-    entries.removeIf(
-        entry ->
-            entry.variable().equals(variables.id)
-                && entry.variable().shape().isEmpty()
-                && !values(entry.variable()).isPresent(0));
+    entries.removeIf(entry ->
+        entry.variable().equals(variables.id)
+            && entry.variable().shape().isEmpty()
+            && !values(entry.variable()).isPresent(0));
     warnOfIndexIds();
     warnOfZone();
     TimeCoordinate times = times();
@@ -226,15 +225,14 @@ final class NetcdfTable {
   private List<Output> outputs(TimeCoordinate times, CsvFeed csv) {
     List<CfVariable> described =
         entries.stream()
-            .map(
-                entry ->
-                    new CfVariable(
-                        entry.name(),
-                        TableVariables.units(entry.variable()),
-                        entry.variable().type() != Header.Type.CHAR
-                            && !TimeAxis.isTime(entry.variable())
-                            && !entry.variable().equals(variables.id),
-                        values(entry.variable())::list))
+            .map(entry ->
+                new CfVariable(
+                    entry.name(),
+                    TableVariables.units(entry.variable()),
+                    entry.variable().type() != Header.Type.CHAR
+                        && !TimeAxis.isTime(entry.variable())
+                        && !entry.variable().equals(variables.id),
+                    values(entry.variable())::list))
             .toList();
     List<@Nullable Levels> levels = levels(described);
     var located = new ArrayList<CfColumns.Located>();
@@ -329,12 +327,11 @@ final class NetcdfTable {
     CfVariable coordinate = TableVariables.described(variable);
     Values values = values(variable);
     var heights = new TreeSet<Double>();
-    walk(
-        (station, row) -> {
-          if (heights.size() <= TableVariables.LEVELS_MAX) {
-            heights.add(values.number(values.index(station, row)));
-          }
-        });
+    walk((station, row) -> {
+      if (heights.size() <= TableVariables.LEVELS_MAX) {
+        heights.add(values.number(values.index(station, row)));
+      }
+    });
     if (heights.size() > TableVariables.LEVELS_MAX) {
       sink.warn(
           "the netCDF coordinate %s has more than %d values, so it is stored as a column and not as levels"

@@ -120,14 +120,12 @@ final class Outputs {
                   csv.text(
                       !applies.test(s, r)
                           ? ""
-                          : flags.flag(
-                              i -> {
-                                Values codes = opened.apply(entries.get(i).variable());
-                                return codes.code(
-                                    codes.index(s, r)
-                                        + shifts.computeIfAbsent(
-                                            i, at -> shift(at, part.getKey())));
-                              }))));
+                          : flags.flag(i -> {
+                            Values codes = opened.apply(entries.get(i).variable());
+                            return codes.code(
+                                codes.index(s, r)
+                                    + shifts.computeIfAbsent(i, at -> shift(at, part.getKey())));
+                          }))));
     }
     return outputs;
   }

@@ -242,11 +242,10 @@ final class PageSource implements PageReader {
 
   private void holdBuffers(PageCheck check) {
     heldBytes += check.bufferBytes();
-    toSink(
-        () -> {
-          memory.exchange(0, check.bufferBytes(), 0);
-          memory.count(check.copiedBytes());
-        });
+    toSink(() -> {
+      memory.exchange(0, check.bufferBytes(), 0);
+      memory.count(check.copiedBytes());
+    });
   }
 
   private void account(long released, long taken, PageHeader header) {

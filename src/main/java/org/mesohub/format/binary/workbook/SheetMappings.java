@@ -39,19 +39,16 @@ final class SheetMappings {
       anywhere.addAll(own);
     }
     Map<Sheet, String> mappings = new HashMap<>();
-    present.forEach(
-        (sheet, own) ->
-            mappings.put(
-                sheet,
-                mapping.written().stream()
-                    .filter(
-                        line ->
-                            line.columns().isEmpty()
-                                || line.columns().stream()
-                                    .anyMatch(
-                                        name -> own.contains(name) || !anywhere.contains(name)))
-                    .map(MappingLine::text)
-                    .collect(Collectors.joining("\n"))));
+    present.forEach((sheet, own) ->
+        mappings.put(
+            sheet,
+            mapping.written().stream()
+                .filter(line ->
+                    line.columns().isEmpty()
+                        || line.columns().stream()
+                            .anyMatch(name -> own.contains(name) || !anywhere.contains(name)))
+                .map(MappingLine::text)
+                .collect(Collectors.joining("\n"))));
     return mappings;
   }
 }

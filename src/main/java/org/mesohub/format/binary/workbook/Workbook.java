@@ -120,10 +120,8 @@ public final class Workbook {
     if (!stationSheets.isEmpty()) {
       sink.warn(PutCode.SHEETS_ARE_STATIONS.of(SheetNames.list(stationSheets)));
     }
-    refusals.forEach(
-        (sheet, refusal) ->
-            sink.warn(
-                PutCode.SHEET_SKIPPED.of(firstReason(sheet, refusal), SheetNames.quoted(sheet))));
+    refusals.forEach((sheet, refusal) ->
+        sink.warn(PutCode.SHEET_SKIPPED.of(firstReason(sheet, refusal), SheetNames.quoted(sheet))));
     if (cells.lacksResults()) {
       sink.warn(
           "the workbook has formulas that were never calculated, which are read as empty; open it in a spreadsheet program, recalculate it, save it and put it again");
@@ -138,12 +136,11 @@ public final class Workbook {
     List<String> headings = new ArrayList<>();
     Answers answers = layer.options().answers();
     Answers watched =
-        answers.withLines(
-            (network, names) -> {
-              headings.clear();
-              headings.addAll(names);
-              return answers.lines(network, names);
-            });
+        answers.withLines((network, names) -> {
+          headings.clear();
+          headings.addAll(names);
+          return answers.lines(network, names);
+        });
     ReaderOptions options = layer.options().withHints(hints).withAnswers(watched);
     var merges = new MergedRanges(book, sheet);
     FormatException refusal = tryRead(sheet, merges, options);
@@ -182,10 +179,9 @@ public final class Workbook {
   /** Whether a refusal asks for the option, or proposes a column or the headings as stations. */
   private static boolean asksForStation(FormatException refusal) {
     return refusal.questions().stream()
-        .anyMatch(
-            one ->
-                one.option().equals("station")
-                    || one.proposal().lines().anyMatch(line -> line.startsWith("station = ")));
+        .anyMatch(one ->
+            one.option().equals("station")
+                || one.proposal().lines().anyMatch(line -> line.startsWith("station = ")));
   }
 
   /** Without the advice and the offered mapping, for which a warning has no room. */

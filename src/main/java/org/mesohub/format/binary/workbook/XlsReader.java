@@ -46,10 +46,9 @@ public final class XlsReader extends SpoolingReader {
             .map(file::find)
             .filter(Objects::nonNull)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new FormatException(
-                        "input is an Office file but no workbook, such as a Word document; save its table as .xlsx or CSV"));
+            .orElseThrow(() ->
+                new FormatException(
+                    "input is an Office file but no workbook, such as a Word document; save its table as .xlsx or CSV"));
     reserve(layer, HEAP_PER_BYTE * file.length(book));
     return file.content(book);
   }

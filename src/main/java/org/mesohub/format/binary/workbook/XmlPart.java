@@ -129,11 +129,10 @@ final class XmlPart implements AutoCloseable {
 
   @Override
   public void close() {
-    Workbook.DECODING.call(
-        () -> {
-          in.close();
-          return true;
-        });
+    Workbook.DECODING.call(() -> {
+      in.close();
+      return true;
+    });
   }
 
   private XMLStreamReader reader() throws IOException {

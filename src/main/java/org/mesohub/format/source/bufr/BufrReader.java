@@ -109,11 +109,9 @@ public final class BufrReader implements FormatReader {
           "no BUFR message of the input can be read; nothing was stored: "
               + String.join(". Of another, ", refused.keySet()));
     }
-    refused.forEach(
-        (reason, count) ->
-            sink.warn(
-                "rejected %d of %d BUFR messages, each because %s"
-                    .formatted(count, messages, reason)));
+    refused.forEach((reason, count) ->
+        sink.warn(
+            "rejected %d of %d BUFR messages, each because %s".formatted(count, messages, reason)));
     if (foreignBytes > 0) {
       sink.warn(
           "skipped %d bytes outside the readable BUFR messages; put text bulletins in a file of their own"
@@ -216,9 +214,8 @@ public final class BufrReader implements FormatReader {
     }
     report
         .rows()
-        .forEach(
-            (seconds, row) ->
-                writeRow(key.station(), key.micros() - seconds * 1_000_000L, row, correction));
+        .forEach((seconds, row) ->
+            writeRow(key.station(), key.micros() - seconds * 1_000_000L, row, correction));
   }
 
   /** Templates have many elements that a station never reports: only a correction withdraws. */
@@ -229,18 +226,17 @@ public final class BufrReader implements FormatReader {
       return;
     }
     filler.startRow();
-    row.forEach(
-        (column, value) -> {
-          if (value.isPresent()) {
-            byte[] text = bytes(value.get().toPlainString());
-            String problem = cells.put(cells.cell(column.variable(), column), text, 0, text.length);
-            if (problem != null) {
-              rejects.addCell(messages, problem, text, 0, text.length);
-            }
-          } else if (withdraws) {
-            cells.missing(cells.cell(column.variable(), column));
-          }
-        });
+    row.forEach((column, value) -> {
+      if (value.isPresent()) {
+        byte[] text = bytes(value.get().toPlainString());
+        String problem = cells.put(cells.cell(column.variable(), column), text, 0, text.length);
+        if (problem != null) {
+          rejects.addCell(messages, problem, text, 0, text.length);
+        }
+      } else if (withdraws) {
+        cells.missing(cells.cell(column.variable(), column));
+      }
+    });
     if (withdraws) {
       cells.putCorrectionNumber(correction);
     }

@@ -97,14 +97,13 @@ public final class LoggerColumns {
         name.replaceFirst("(?i)_?(?:Tot|Smp|WVc)$", "").replaceFirst("^WSpeed", "WindSpeed");
     return HeadingVocabulary.column(Heading.of(stem, unit))
         .filter(column -> !column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT))
-        .filter(
-            column ->
-                switch (column.variable()) {
-                  case AMOUNT -> kind.equals("tot");
-                  case GUST -> kind.equals("max") || kind.equals("smp");
-                  case DIRECTION -> kind.equals("smp") || kind.equals("wvc");
-                  default -> LEVELS.contains(kind);
-                });
+        .filter(column ->
+            switch (column.variable()) {
+              case AMOUNT -> kind.equals("tot");
+              case GUST -> kind.equals("max") || kind.equals("smp");
+              case DIRECTION -> kind.equals("smp") || kind.equals("wvc");
+              default -> LEVELS.contains(kind);
+            });
   }
 
   /** The column under the logger's own name, with its processing if the name does not show it. */
@@ -140,10 +139,9 @@ public final class LoggerColumns {
     boolean isText = unit.isEmpty() && folded.contains("time");
     return variable
         .flatMap(id -> Units.code(unit).flatMap(code -> inUnit(id, code)))
-        .orElseGet(
-            () ->
-                TableCellParser.column(
-                    "toa5", name, unit, isText ? ValueKind.TEXT : ValueKind.DECIMAL));
+        .orElseGet(() ->
+            TableCellParser.column(
+                "toa5", name, unit, isText ? ValueKind.TEXT : ValueKind.DECIMAL));
   }
 
   private static Optional<Column> inUnit(String variable, String unit) {

@@ -109,16 +109,15 @@ public final class Dialects {
   private void members(Map<String, String> members, String text) {
     var values = new HashMap<String, String>();
     var unknown = new ArrayList<String>();
-    members.forEach(
-        (key, value) -> {
-          String upper = key.toUpperCase(Locale.ROOT);
-          String column = MONGO_KEYS.getOrDefault(upper, upper);
-          if (COLUMNS.contains(column)) {
-            values.put(column, value);
-          } else if (!key.startsWith("_")) {
-            unknown.add(key);
-          }
-        });
+    members.forEach((key, value) -> {
+      String upper = key.toUpperCase(Locale.ROOT);
+      String column = MONGO_KEYS.getOrDefault(upper, upper);
+      if (COLUMNS.contains(column)) {
+        values.put(column, value);
+      } else if (!key.startsWith("_")) {
+        unknown.add(key);
+      }
+    });
     if (!values.containsKey("STN") || !values.containsKey("TIMESTAMP")) {
       unreadable.accept("document has no station or no time", text);
     } else if (!unknown.isEmpty() && values.size() < COLUMNS.size()) {

@@ -97,12 +97,11 @@ final class FieldColumns {
    */
   FieldColumns(Answers answers, String mapping, String network, RowSink sink) {
     this.answers =
-        answers.withStored(
-            (of, column) -> {
-              boolean isInNetwork = answers.isStored(network, column);
-              dependsOnStation |= isInNetwork;
-              return isInNetwork && answers.stored().test(of, column);
-            });
+        answers.withStored((of, column) -> {
+          boolean isInNetwork = answers.isStored(network, column);
+          dependsOnStation |= isInNetwork;
+          return isInNetwork && answers.stored().test(of, column);
+        });
     this.mapping = mapping;
     this.network = network;
     this.writers = answers.writers().apply(network);
@@ -201,17 +200,16 @@ final class FieldColumns {
   Map<String, Destination> changed(
       Map<String, Destination> read, FieldChanges changes, Context context) {
     Map<String, Destination> destinations = new LinkedHashMap<>();
-    read.forEach(
-        (key, to) -> {
-          SensorRecord sensor = sensor(to, changes, context.prefixes);
-          if (!isMapped(to)) {
-            sensor = changes.resolve(sensor, UnitSource.PROTOCOL);
-          }
-          Column column = sensor.column();
-          if (column != null) {
-            destinations.put(key, new Destination(column, sensor.scale(), to.name));
-          }
-        });
+    read.forEach((key, to) -> {
+      SensorRecord sensor = sensor(to, changes, context.prefixes);
+      if (!isMapped(to)) {
+        sensor = changes.resolve(sensor, UnitSource.PROTOCOL);
+      }
+      Column column = sensor.column();
+      if (column != null) {
+        destinations.put(key, new Destination(column, sensor.scale(), to.name));
+      }
+    });
     return destinations;
   }
 

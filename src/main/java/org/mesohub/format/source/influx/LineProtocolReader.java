@@ -241,17 +241,16 @@ public final class LineProtocolReader extends LineReader {
     }
     List<Series> earlier = remember(new Row(network, shape.station, micros), shape.series);
     List<String> reasons = new ArrayList<>();
-    shape.columns.forEach(
-        (field, to) -> {
-          Column column = to.column();
-          String reason = conflict(field, to, shape.series, earlier);
-          if (reason == null) {
-            reason = put(field, Objects.requireNonNull(point.fields().get(field)), to);
-          }
-          if (reason != null) {
-            reasons.add(reason);
-          }
-        });
+    shape.columns.forEach((field, to) -> {
+      Column column = to.column();
+      String reason = conflict(field, to, shape.series, earlier);
+      if (reason == null) {
+        reason = put(field, Objects.requireNonNull(point.fields().get(field)), to);
+      }
+      if (reason != null) {
+        reasons.add(reason);
+      }
+    });
     filler.endRow(station, micros);
     return reasons;
   }
@@ -355,13 +354,12 @@ public final class LineProtocolReader extends LineReader {
     var series = new StringBuilder(point.measurement());
     point
         .tags()
-        .forEach(
-            (tag, value) -> {
-              if (!naming.contains(tag)) {
-                series.append(',').append(tag).append('=').append(value);
-                sink.note("tag " + FieldText.quote(tag) + " is not stored");
-              }
-            });
+        .forEach((tag, value) -> {
+          if (!naming.contains(tag)) {
+            series.append(',').append(tag).append('=').append(value);
+            sink.note("tag " + FieldText.quote(tag) + " is not stored");
+          }
+        });
     String name = series.toString();
     var writer = new Writer(name, context.sensor().prefix());
     fields.columns.values().forEach(to -> warnIfShared(station, writer, to));

@@ -28,11 +28,10 @@ public final class PeriodGroups {
         .read(List.of(text.substring(remarks + " RMK ".length()).replace("=", "").split(" ", -1)));
     cells
         .keySet()
-        .removeIf(
-            column ->
-                !MetarColumns.PRECIPITATION.containsValue(column)
-                    && !MetarColumns.MAXIMUM.containsValue(column)
-                    && !MetarColumns.MINIMUM.containsValue(column));
+        .removeIf(column ->
+            !MetarColumns.PRECIPITATION.containsValue(column)
+                && !MetarColumns.MAXIMUM.containsValue(column)
+                && !MetarColumns.MINIMUM.containsValue(column));
     return cells;
   }
 }

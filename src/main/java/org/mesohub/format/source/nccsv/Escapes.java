@@ -16,13 +16,12 @@ final class Escapes {
         ? value
         : ESCAPE
             .matcher(value)
-            .replaceAll(
-                escape ->
-                    Matcher.quoteReplacement(
-                        String.valueOf(
-                            escape.group(1) == null
-                                ? character(escape.group(2).charAt(0))
-                                : (char) Integer.parseInt(escape.group(1), 16))));
+            .replaceAll(escape ->
+                Matcher.quoteReplacement(
+                    String.valueOf(
+                        escape.group(1) == null
+                            ? character(escape.group(2).charAt(0))
+                            : (char) Integer.parseInt(escape.group(1), 16))));
   }
 
   private static char character(char letter) {

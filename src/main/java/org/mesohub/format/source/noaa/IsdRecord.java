@@ -54,7 +54,8 @@ public record IsdRecord(List<String> cells, @Nullable String fault) {
           CB10 CF6 CG8 CH15 CI28 CN18 CO8 CR7 CT7 CU13 CV26 CW14 CX26 ED8 GA13 GD12 GE19 GF23 GG15
           GH28 GJ5 GK4 GL6 GM30 GN28 GO19 GP31 GQ14 GR14 HL4 IA3 IB27 IC25 KA10 KB10 KC14 KD9 KE12
           KF6 KG11 MA12 MD11 ME6 MF12 MG12 MH12 MK24 MV3 MW3 OA8 OB28 OC5 OD11 OE16 RH9 SA5 ST17
-          UA10 UG9 WA6 WD20 WG11 WJ19""");
+          UA10 UG9 WA6 WD20 WG11 WJ19\
+          """);
 
   /** The ids whose length differs from that of their letters. */
   private static final Map<String, Integer> EXCEPTIONS =

@@ -113,10 +113,9 @@ public final class NdbcColumns {
     return UnitNames.code(table.unit(index), usual.unit())
         .filter(unit -> Units.convertible(unit, usual.unit()))
         .map(usual::withUnit)
-        .orElseThrow(
-            () ->
-                new FormatException(
-                    "the NDBC column %s has the unknown unit '%s'; nothing was stored: correct the row of units"
-                        .formatted(table.name(index), table.unit(index))));
+        .orElseThrow(() ->
+            new FormatException(
+                "the NDBC column %s has the unknown unit '%s'; nothing was stored: correct the row of units"
+                    .formatted(table.name(index), table.unit(index))));
   }
 }

@@ -453,17 +453,16 @@ final class SynopticStation {
     List<Filled> filled = new ArrayList<>();
     Map<String, Series> ofFlags = flags();
     for (boolean derived : new boolean[] {true, false}) {
-      series.forEach(
-          (name, values) -> {
-            if (name.endsWith("d") == derived) {
-              Column column = column(name, values);
-              filled.add(filled(name, column, values));
-              Series found = ofFlags.get(name);
-              if (found != null && column != null) {
-                filled.add(checks(name, column, found));
-              }
-            }
-          });
+      series.forEach((name, values) -> {
+        if (name.endsWith("d") == derived) {
+          Column column = column(name, values);
+          filled.add(filled(name, column, values));
+          Series found = ofFlags.get(name);
+          if (found != null && column != null) {
+            filled.add(checks(name, column, found));
+          }
+        }
+      });
     }
     return filled;
   }

@@ -49,10 +49,9 @@ public final class ColumnNames {
       return Optional.empty();
     }
     return VariableDictionary.byLabel(text)
-        .or(
-            () ->
-                VariableDictionary.byLabel(
-                    text.substring(0, close) + text.substring(close).toLowerCase(Locale.ROOT)))
+        .or(() ->
+            VariableDictionary.byLabel(
+                text.substring(0, close) + text.substring(close).toLowerCase(Locale.ROOT)))
         .map(ColumnNames::inDictionaryCase);
   }
 
@@ -87,24 +86,22 @@ public final class ColumnNames {
     String id =
         name.group(1).replace(VariableDictionary.CLOUD_BASE_ALIAS, VariableDictionary.CLOUD_BASE);
     return VariableDictionary.variable(id)
-        .flatMap(
-            variable ->
-                unit(variable, heading.unit())
-                    .map(
-                        unit ->
-                            new Column(
-                                id,
-                                level(id, name.group(4) == null ? "" : name.group(4)),
-                                name.group(5) == null ? 0 : Integer.parseInt(name.group(5)) - 1,
-                                name.group(2) == null
-                                    ? 0
-                                    : (int)
-                                        Math.min(
-                                            Integer.MAX_VALUE,
-                                            Long.parseLong(name.group(2))
-                                                * SECONDS.getOrDefault(name.group(3), 1)),
-                                unit,
-                                variable.kind())));
+        .flatMap(variable ->
+            unit(variable, heading.unit())
+                .map(unit ->
+                    new Column(
+                        id,
+                        level(id, name.group(4) == null ? "" : name.group(4)),
+                        name.group(5) == null ? 0 : Integer.parseInt(name.group(5)) - 1,
+                        name.group(2) == null
+                            ? 0
+                            : (int)
+                                Math.min(
+                                    Integer.MAX_VALUE,
+                                    Long.parseLong(name.group(2))
+                                        * SECONDS.getOrDefault(name.group(3), 1)),
+                        unit,
+                        variable.kind())));
   }
 
   private static String level(String id, String suffix) {

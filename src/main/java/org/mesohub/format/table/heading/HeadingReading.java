@@ -70,15 +70,14 @@ public record HeadingReading(
   private static final List<Rule> RULES =
       Resources.lines(HeadingReading.class, "meanings.tsv")
           .map(line -> line.split("\t", -1))
-          .map(
-              row ->
-                  new Rule(
-                      list(row[0]),
-                      list(row[0] + " " + row[1] + " air outdoor probe"),
-                      row[2],
-                      list(row[3]),
-                      row[4],
-                      row.length > 5 ? list(row[5]) : List.of()))
+          .map(row ->
+              new Rule(
+                  list(row[0]),
+                  list(row[0] + " " + row[1] + " air outdoor probe"),
+                  row[2],
+                  list(row[3]),
+                  row[4],
+                  row.length > 5 ? list(row[5]) : List.of()))
           .toList();
 
   private static final HeadingMemo<Key, List<HeadingReading>> READINGS =
@@ -168,12 +167,11 @@ public record HeadingReading(
         isWeak |= !NEUTRAL.contains(tag);
       }
     }
-    parts.abbreviations.forEach(
-        (word, tags) -> {
-          if (Collections.disjoint(tags, rule.allows) && !parts.tags.containsValue(word)) {
-            unexplained.add(word);
-          }
-        });
+    parts.abbreviations.forEach((word, tags) -> {
+      if (Collections.disjoint(tags, rule.allows) && !parts.tags.containsValue(word)) {
+        unexplained.add(word);
+      }
+    });
     isWeak |= rule.needs.contains("unit") && !unexplained.isEmpty();
     boolean isSpare =
         parts.has("extra") || (!isNamed && parts.unit.isEmpty() && !unexplained.isEmpty());

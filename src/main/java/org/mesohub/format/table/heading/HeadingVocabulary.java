@@ -42,13 +42,12 @@ public final class HeadingVocabulary {
   static List<Entry> load(String resource) {
     return Resources.lines(HeadingVocabulary.class, resource)
         .map(line -> line.split("\t", -1))
-        .map(
-            fields ->
-                new Entry(
-                    fields[0],
-                    VariableDictionary.variable(fields[0]).orElseThrow().unit(),
-                    fields[1].equals("-") ? UNKNOWN_UNIT : fields[1],
-                    Pattern.compile(CustomNames.withoutAccents(fields[2]))))
+        .map(fields ->
+            new Entry(
+                fields[0],
+                VariableDictionary.variable(fields[0]).orElseThrow().unit(),
+                fields[1].equals("-") ? UNKNOWN_UNIT : fields[1],
+                Pattern.compile(CustomNames.withoutAccents(fields[2]))))
         .toList();
   }
 

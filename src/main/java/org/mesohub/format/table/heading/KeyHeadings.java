@@ -53,9 +53,8 @@ public final class KeyHeadings {
   private static final Pattern ZONE_NAME = Pattern.compile("[A-Z][a-z]+/[A-Za-z_/]+");
 
   private static final HeadingMemo<Heading, List<StationHint>> HINTS =
-      new HeadingMemo<>(
-          heading ->
-              Stream.of(StationHint.values()).filter(hint -> hint.isSpelledBy(heading)).toList());
+      new HeadingMemo<>(heading ->
+          Stream.of(StationHint.values()).filter(hint -> hint.isSpelledBy(heading)).toList());
 
   private KeyHeadings() {}
 
@@ -109,11 +108,10 @@ public final class KeyHeadings {
               .filter(word -> !list("station-filler").contains(word))
               .collect(Collectors.joining());
       return nouns.stream()
-          .anyMatch(
-              noun ->
-                  (key.startsWith(noun) && attributes.contains(key.substring(noun.length())))
-                      || (key.endsWith(noun)
-                          && attributes.contains(key.substring(0, key.length() - noun.length()))));
+          .anyMatch(noun ->
+              (key.startsWith(noun) && attributes.contains(key.substring(noun.length())))
+                  || (key.endsWith(noun)
+                      && attributes.contains(key.substring(0, key.length() - noun.length()))));
     }
   }
 

@@ -51,15 +51,14 @@ public final class SenderNames {
       String group = found.groupCount() == 0 || found.group(1) == null ? "1" : found.group(1);
       String sensor = Objects.requireNonNullElse(parts.group(5), "0");
       return unit(found, parts)
-          .map(
-              unit ->
-                  new Column(
-                      parts.group(1).replace("$1", group),
-                      "",
-                      sensor.isEmpty() ? Integer.parseInt(group) - 1 : Integer.parseInt(sensor),
-                      parts.group(4) == null ? 0 : Integer.parseInt(parts.group(4)),
-                      unit,
-                      ValueKind.DECIMAL));
+          .map(unit ->
+              new Column(
+                  parts.group(1).replace("$1", group),
+                  "",
+                  sensor.isEmpty() ? Integer.parseInt(group) - 1 : Integer.parseInt(sensor),
+                  parts.group(4) == null ? 0 : Integer.parseInt(parts.group(4)),
+                  unit,
+                  ValueKind.DECIMAL));
     }
 
     private static Optional<String> unit(Matcher name, Matcher label) {

@@ -49,10 +49,9 @@ public final class Synonyms {
   private record Key(Heading heading, boolean isSummary) {}
 
   private static final HeadingMemo<Key, Optional<Column>> COLUMNS =
-      new HeadingMemo<>(
-          key ->
-              find(key.heading, key.isSummary)
-                  .filter(column -> !AmbiguousHeadings.isMisread(key.heading, column)));
+      new HeadingMemo<>(key ->
+          find(key.heading, key.isSummary)
+              .filter(column -> !AmbiguousHeadings.isMisread(key.heading, column)));
 
   private Synonyms() {}
 

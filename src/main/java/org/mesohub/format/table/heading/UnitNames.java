@@ -114,12 +114,11 @@ public final class UnitNames {
     }
     var degrees = DEGREES.matcher(plain);
     return Optional.ofNullable(CODES.get(plain))
-        .or(
-            () ->
-                degrees.matches()
-                    ? Optional.ofNullable(CODES.get(degrees.group(1)))
-                        .filter(code -> Units.convertible(code, "K"))
-                    : Optional.empty());
+        .or(() ->
+            degrees.matches()
+                ? Optional.ofNullable(CODES.get(degrees.group(1)))
+                    .filter(code -> Units.convertible(code, "K"))
+                : Optional.empty());
   }
 
   /** Usual units of the quantity that a dictionary unit measures. */

@@ -291,22 +291,20 @@ final class MappingParser {
           (style == Style.USUAL
                   ? MappedVariables.column(target)
                   : VariableDictionary.byLabel(styled.group(2)))
-              .orElseThrow(
-                  () ->
-                      badLine(
-                          "names '%s', which is neither a variable nor air_temperature[Cel]"
-                              .formatted(target)));
+              .orElseThrow(() ->
+                  badLine(
+                      "names '%s', which is neither a variable nor air_temperature[Cel]"
+                          .formatted(target)));
     } catch (IllegalArgumentException e) {
       throw badLine(String.valueOf(e.getMessage()));
     }
     boolean isPeriodic = rules.periodic.contains(source);
     if (constants.containsKey(column)
         || targets.stream()
-            .anyMatch(
-                other ->
-                    other.column().equals(column)
-                        && other.station().equals(station)
-                        && rules.periodic.contains(other.reference()) == isPeriodic)) {
+            .anyMatch(other ->
+                other.column().equals(column)
+                    && other.station().equals(station)
+                    && rules.periodic.contains(other.reference()) == isPeriodic)) {
       FormatException fault =
           badLine(
               "maps %s twice; distinguish sensors as in air_temperature[Cel]#1"

@@ -186,23 +186,21 @@ public final class TimeSample {
   /** The orders that fit all dates: one if it is settled, none if the dates contradict. */
   public Set<DateOrder> orders() {
     Set<DateOrder> fitting = EnumSet.noneOf(DateOrder.class);
-    validDates.forEach(
-        (order, valid) -> {
-          if (valid == unorderedDates) {
-            fitting.add(order);
-          }
-        });
+    validDates.forEach((order, valid) -> {
+      if (valid == unorderedDates) {
+        fitting.add(order);
+      }
+    });
     if (fitting.size() > 1 && fitting.stream().anyMatch(continuous::contains)) {
       fitting.retainAll(continuous);
     }
     // An unusual order remains a candidate if the usual ones would spread the rows over years.
     long shortest = fitting.stream().filter(usual::contains).mapToLong(this::span).min().orElse(-1);
     if (shortest >= 0) {
-      fitting.removeIf(
-          order ->
-              !usual.contains(order)
-                  && (order != DateOrder.YEAR_FIRST
-                      || (span(order) > shortest / SPAN_RATIO - 1 && !isLaterYearFirst(shortest))));
+      fitting.removeIf(order ->
+          !usual.contains(order)
+              && (order != DateOrder.YEAR_FIRST
+                  || (span(order) > shortest / SPAN_RATIO - 1 && !isLaterYearFirst(shortest))));
     }
     return fitting;
   }

@@ -107,10 +107,9 @@ public final class EdrPlan {
     if (!(shape instanceof Shape.Circles circles)) {
       return near.toList();
     }
-    return near.map(
-            one ->
-                Map.entry(
-                    one, one.during(range).mapToDouble(circles::metresTo).min().orElse(Double.NaN)))
+    return near.map(one ->
+            Map.entry(
+                one, one.during(range).mapToDouble(circles::metresTo).min().orElse(Double.NaN)))
         .sorted(Comparator.comparingDouble(Map.Entry::getValue))
         .map(Map.Entry::getKey)
         .toList();
@@ -129,14 +128,13 @@ public final class EdrPlan {
             .distinct()
             .toList();
     return groups.stream()
-        .map(
-            group ->
-                Query.builder(selection(group))
-                    .variables(readsAll ? List.of() : variables)
-                    .quality(request.quality)
-                    .rules(request.rules)
-                    .hint(ScanHint.BY_STATION)
-                    .build())
+        .map(group ->
+            Query.builder(selection(group))
+                .variables(readsAll ? List.of() : variables)
+                .quality(request.quality)
+                .rules(request.rules)
+                .hint(ScanHint.BY_STATION)
+                .build())
         .toList();
   }
 

@@ -215,11 +215,10 @@ public final class EdrRequest {
     return all.stream()
         .filter(one -> names.isEmpty() || names.contains(one.name()))
         .filter(one -> standardNames.isEmpty() || standardNames.contains(one.standardName()))
-        .filter(
-            one -> {
-              BigDecimal level = one.level();
-              return levels.test(level == null ? Double.NaN : level.doubleValue());
-            })
+        .filter(one -> {
+          BigDecimal level = one.level();
+          return levels.test(level == null ? Double.NaN : level.doubleValue());
+        })
         .toList();
   }
 

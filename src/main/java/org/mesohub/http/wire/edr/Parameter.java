@@ -63,16 +63,15 @@ record Parameter(String name, Column column) {
             .toList();
     var byName = new TreeMap<String, Parameter>();
     Channels.byQuantity(observed)
-        .forEach(
-            (quantity, columns) -> {
-              for (Column shown : Channels.inUnits(quantity, columns, Variable::unit)) {
-                String name = VariableNames.of(quantity);
-                for (int n = 2; byName.containsKey(name); n++) {
-                  name = VariableNames.of(quantity) + "." + n;
-                }
-                byName.put(name, new Parameter(name, shown));
-              }
-            });
+        .forEach((quantity, columns) -> {
+          for (Column shown : Channels.inUnits(quantity, columns, Variable::unit)) {
+            String name = VariableNames.of(quantity);
+            for (int n = 2; byName.containsKey(name); n++) {
+              name = VariableNames.of(quantity) + "." + n;
+            }
+            byName.put(name, new Parameter(name, shown));
+          }
+        });
     return List.copyOf(byName.values());
   }
 

@@ -123,16 +123,15 @@ final class SeriesWriter {
     for (int i = 0; i < series.runs.size(); i++) {
       Run run = series.runs.get(i);
       boolean continues = i > 0;
-      pieces.add(
-          out -> {
-            Cells cells = column.apply(run.batch());
-            for (int row = run.from(); row < run.to(); row++) {
-              if (continues || row > run.from()) {
-                out.append(',');
-              }
-              value(cells, row, out);
-            }
-          });
+      pieces.add(out -> {
+        Cells cells = column.apply(run.batch());
+        for (int row = run.from(); row < run.to(); row++) {
+          if (continues || row > run.from()) {
+            out.append(',');
+          }
+          value(cells, row, out);
+        }
+      });
     }
     pieces.add(ResponsePart.of("]"));
   }
@@ -148,19 +147,18 @@ final class SeriesWriter {
     for (int i = 0; i < series.runs.size(); i++) {
       Run run = series.runs.get(i);
       boolean continues = i > 0;
-      pieces.add(
-          out -> {
-            for (int row = run.from(); row < run.to(); row++) {
-              out.append(continues || row > run.from() ? ",\n" + opening : opening);
-              value(run.batch().times(), row, out);
-              for (int column : columns) {
-                out.append(',');
-                out.append(keys.get(column));
-                value(run.batch().cells().get(column), row, out);
-              }
-              out.append("}}");
-            }
-          });
+      pieces.add(out -> {
+        for (int row = run.from(); row < run.to(); row++) {
+          out.append(continues || row > run.from() ? ",\n" + opening : opening);
+          value(run.batch().times(), row, out);
+          for (int column : columns) {
+            out.append(',');
+            out.append(keys.get(column));
+            value(run.batch().cells().get(column), row, out);
+          }
+          out.append("}}");
+        }
+      });
     }
   }
 

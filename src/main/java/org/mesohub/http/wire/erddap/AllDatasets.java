@@ -25,12 +25,12 @@ public final class AllDatasets {
   public static final List<TableColumn> COLUMNS =
       Stream.of(
               """
-      datasetID accessible institution dataStructure cdm_data_type class title
-      minLongitude maxLongitude longitudeSpacing minLatitude maxLatitude latitudeSpacing
-      minAltitude maxAltitude minTime maxTime timeSpacing griddap subset tabledap
-      MakeAGraph sos wcs wms files fgdc iso19115 metadata sourceUrl infoUrl rss email
-      testOutOfDate outOfDate summary
-      """
+              datasetID accessible institution dataStructure cdm_data_type class title
+              minLongitude maxLongitude longitudeSpacing minLatitude maxLatitude latitudeSpacing
+              minAltitude maxAltitude minTime maxTime timeSpacing griddap subset tabledap
+              MakeAGraph sos wcs wms files fgdc iso19115 metadata sourceUrl infoUrl rss email
+              testOutOfDate outOfDate summary
+              """
                   .strip()
                   .split("\\s+", -1))
           .map(AllDatasets::column)

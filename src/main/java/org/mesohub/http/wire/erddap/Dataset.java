@@ -182,13 +182,12 @@ public record Dataset(
     for (Site site : sites) {
       byNetwork.computeIfAbsent(site.key().network(), id -> new ArrayList<>()).add(site);
     }
-    byNetwork.forEach(
-        (network, own) -> {
-          String name = own.get(0).networkName();
-          String called =
-              name.isEmpty() || name.equals(network) ? network : name + " (" + network + ")";
-          datasets.add(of(PREFIX + safe(network), network, NETWORK_TITLE + called, own));
-        });
+    byNetwork.forEach((network, own) -> {
+      String name = own.get(0).networkName();
+      String called =
+          name.isEmpty() || name.equals(network) ? network : name + " (" + network + ")";
+      datasets.add(of(PREFIX + safe(network), network, NETWORK_TITLE + called, own));
+    });
     return datasets;
   }
 
@@ -241,10 +240,9 @@ public record Dataset(
     String network =
         ESCAPE
             .matcher(id.substring(PREFIX.length()))
-            .replaceAll(
-                escape ->
-                    Matcher.quoteReplacement(
-                        Character.toString(Integer.parseInt(escape.group(1), 16))));
+            .replaceAll(escape ->
+                Matcher.quoteReplacement(
+                    Character.toString(Integer.parseInt(escape.group(1), 16))));
     return !network.isEmpty() && !StationKey.isTooLong(network) && id.equals(PREFIX + safe(network))
         ? Optional.of(of(id, network, NETWORK_TITLE + network, List.of()))
         : Optional.empty();

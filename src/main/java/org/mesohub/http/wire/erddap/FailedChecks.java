@@ -61,11 +61,10 @@ final class FailedChecks {
   private static String name(Column stored, List<TableColumn> table) {
     String plain = TableColumns.name(stored);
     return table.stream()
-        .filter(
-            one ->
-                one.name().startsWith(plain + "_in_")
-                    && one.quantity() != null
-                    && stored.supersedes(one.quantity()))
+        .filter(one ->
+            one.name().startsWith(plain + "_in_")
+                && one.quantity() != null
+                && stored.supersedes(one.quantity()))
         .map(TableColumn::name)
         .findFirst()
         .orElse(plain);

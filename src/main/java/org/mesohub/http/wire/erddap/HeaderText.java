@@ -99,20 +99,19 @@ public final class HeaderText {
           "*DATA_TYPE*",
           column.type() == TableColumn.Type.NUMBER ? "double" : "String");
       Attributes.of(column, dataset)
-          .forEach(
-              (name, value) -> {
-                if (isTime && name.equals("units")) {
-                  nccsv(out, column.name(), name, "yyyy-MM-dd'T'HH:mm:ssZ");
-                } else if (isTime && name.equals("actual_range")) {
-                  String range =
-                      Arrays.stream((double[]) value)
-                          .mapToObj(seconds -> Timestamps.format(((long) seconds) * 1_000_000))
-                          .collect(Collectors.joining("\\n"));
-                  out.append(column.name() + "," + name + ",\"" + range + "\"\n");
-                } else {
-                  nccsv(out, column.name(), name, value);
-                }
-              });
+          .forEach((name, value) -> {
+            if (isTime && name.equals("units")) {
+              nccsv(out, column.name(), name, "yyyy-MM-dd'T'HH:mm:ssZ");
+            } else if (isTime && name.equals("actual_range")) {
+              String range =
+                  Arrays.stream((double[]) value)
+                      .mapToObj(seconds -> Timestamps.format(((long) seconds) * 1_000_000))
+                      .collect(Collectors.joining("\\n"));
+              out.append(column.name() + "," + name + ",\"" + range + "\"\n");
+            } else {
+              nccsv(out, column.name(), name, value);
+            }
+          });
     }
     out.append("\n*END_METADATA*\n");
   }
@@ -169,14 +168,13 @@ public final class HeaderText {
   }
 
   private static void info(List<List<String>> rows, String owner, Map<String, Object> attributes) {
-    attributes.forEach(
-        (name, value) ->
-            rows.add(
-                List.of(
-                    "attribute",
-                    owner,
-                    name,
-                    value instanceof double[] ? "double" : "String",
-                    text(value))));
+    attributes.forEach((name, value) ->
+        rows.add(
+            List.of(
+                "attribute",
+                owner,
+                name,
+                value instanceof double[] ? "double" : "String",
+                text(value))));
   }
 }

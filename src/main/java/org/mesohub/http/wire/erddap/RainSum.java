@@ -87,14 +87,13 @@ final class RainSum {
 
   /** After the last row. Throws {@link InvalidQueryException}. */
   void check() {
-    stations.forEach(
-        (station, reports) -> {
-          if (reports.finish()) {
-            throw new InvalidQueryException(
-                "orderBySum: the values of %s at %s overlap in time or are running totals, so their sum would count rain twice; request /stats.csv?var=precipitation&station=%s instead"
-                    .formatted(name, station, station));
-          }
-        });
+    stations.forEach((station, reports) -> {
+      if (reports.finish()) {
+        throw new InvalidQueryException(
+            "orderBySum: the values of %s at %s overlap in time or are running totals, so their sum would count rain twice; request /stats.csv?var=precipitation&station=%s instead"
+                .formatted(name, station, station));
+      }
+    });
   }
 
   /** As {@link RowFunction#cells}. */

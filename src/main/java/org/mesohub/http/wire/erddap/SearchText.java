@@ -32,13 +32,11 @@ final class SearchText {
     // Many networks have the same variables.
     var ofVariables = new HashMap<Set<String>, String>();
     return datasets.stream()
-        .filter(
-            dataset -> {
-              String text =
-                  of(dataset)
-                      + ofVariables.computeIfAbsent(dataset.variables(), SearchText::variables);
-              return wanted.stream().allMatch(word -> isMet(word, text));
-            })
+        .filter(dataset -> {
+          String text =
+              of(dataset) + ofVariables.computeIfAbsent(dataset.variables(), SearchText::variables);
+          return wanted.stream().allMatch(word -> isMet(word, text));
+        })
         .toList();
   }
 
@@ -59,11 +57,10 @@ final class SearchText {
     var text = new StringBuilder();
     TableColumns.of(ids.stream().map(SearchText::column).toList()).stream()
         .filter(column -> isOf(column, ids))
-        .forEach(
-            column -> {
-              text.append("variablename=").append(column.name()).append('\n');
-              append(text, Attributes.of(column, Dataset.ANY));
-            });
+        .forEach(column -> {
+          text.append("variablename=").append(column.name()).append('\n');
+          append(text, Attributes.of(column, Dataset.ANY));
+        });
     return SearchFold.of(text.toString());
   }
 
@@ -79,11 +76,10 @@ final class SearchText {
   }
 
   private static void append(StringBuilder text, Map<String, Object> attributes) {
-    attributes.forEach(
-        (name, value) -> {
-          if (value instanceof String said) {
-            text.append(name).append('=').append(said).append('\n');
-          }
-        });
+    attributes.forEach((name, value) -> {
+      if (value instanceof String said) {
+        text.append(name).append('=').append(said).append('\n');
+      }
+    });
   }
 }

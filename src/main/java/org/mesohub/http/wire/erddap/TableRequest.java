@@ -201,10 +201,9 @@ public record TableRequest(
         continue;
       }
       if (stored.stream()
-          .anyMatch(
-              one ->
-                  Channels.isOf(one, own)
-                      && shown.stream().noneMatch(other -> Channels.feeds(one, other)))) {
+          .anyMatch(one ->
+              Channels.isOf(one, own)
+                  && shown.stream().noneMatch(other -> Channels.feeds(one, other)))) {
         return Optional.of(
             new InvalidQueryException(
                 "%s is stored in units that cannot be converted to each other; list all its columns: %s"
@@ -240,13 +239,11 @@ public record TableRequest(
   /** Returns a copy that compares the network column with the resolved names. */
   public TableRequest resolving(UnaryOperator<String> networks) {
     var resolved = new ArrayList<>(constraints);
-    resolved.replaceAll(
-        one ->
-            one.column().source() == TableColumn.Source.NETWORK
-                    && (one.op() == Constraint.Op.EQ || one.op() == Constraint.Op.NE)
-                ? new Constraint(
-                    one.column(), one.op(), networks.apply(one.text()), Double.NaN, null)
-                : one);
+    resolved.replaceAll(one ->
+        one.column().source() == TableColumn.Source.NETWORK
+                && (one.op() == Constraint.Op.EQ || one.op() == Constraint.Op.NE)
+            ? new Constraint(one.column(), one.op(), networks.apply(one.text()), Double.NaN, null)
+            : one);
     return new TableRequest(dataset, columns, resolved, calls, quality, places, derives, raw);
   }
 

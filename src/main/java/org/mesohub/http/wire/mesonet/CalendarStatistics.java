@@ -118,16 +118,15 @@ record CalendarStatistics(
       return null;
     }
     return "\"STATISTICS\":"
-        + JsonText.object(
-            json -> {
-              for (Map.Entry<Sensor, List<Figures>> sensor : sensors.entrySet()) {
-                json.writeArrayFieldStart(sensor.getKey().series());
-                for (Figures result : sensor.getValue()) {
-                  write(json, result);
-                }
-                json.writeEndArray();
-              }
-            });
+        + JsonText.object(json -> {
+          for (Map.Entry<Sensor, List<Figures>> sensor : sensors.entrySet()) {
+            json.writeArrayFieldStart(sensor.getKey().series());
+            for (Figures result : sensor.getValue()) {
+              write(json, result);
+            }
+            json.writeEndArray();
+          }
+        });
   }
 
   private void write(JsonGenerator json, Figures result) throws IOException {

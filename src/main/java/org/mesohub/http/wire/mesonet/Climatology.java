@@ -47,14 +47,11 @@ record Climatology(int first, int last) implements Product {
     int from = Times.at(site.firstMicros(), Times.UTC).getYear() - 1;
     int to = Times.at(site.lastMicros(), Times.UTC).getYear();
     return IntStream.rangeClosed(from, to)
-        .mapToObj(
-            year ->
-                new TimeRange(
-                    time(year, first, 0),
-                    time(first <= last ? year : year + 1, last, Times.MINUTE)))
-        .filter(
-            range ->
-                site.rows() > 0 && range.overlapsClosed(site.firstMicros(), site.lastMicros()));
+        .mapToObj(year ->
+            new TimeRange(
+                time(year, first, 0), time(first <= last ? year : year + 1, last, Times.MINUTE)))
+        .filter(range ->
+            site.rows() > 0 && range.overlapsClosed(site.firstMicros(), site.lastMicros()));
   }
 
   /** In a year without 29 February, every time of that day is the start of March. */

@@ -52,12 +52,11 @@ record Figures(int window, List<String> names, StatisticsRow row) {
     var apart = new ArrayList<Figures>();
     parts.stream()
         .sorted(Comparator.comparingDouble(one -> -one.get("count")))
-        .forEachOrdered(
-            one -> {
-              if (apart.stream().noneMatch(one::overlaps)) {
-                apart.add(one);
-              }
-            });
+        .forEachOrdered(one -> {
+          if (apart.stream().noneMatch(one::overlaps)) {
+            apart.add(one);
+          }
+        });
     apart.sort(Comparator.comparingDouble(one -> one.get("first_time")));
     return apart.stream().reduce(Figures::followedBy).orElseThrow();
   }

@@ -55,17 +55,16 @@ record Latency(TimeRange range, @Nullable StatisticFields statistics) implements
       return null;
     }
     StationColumns minutes = minutes(series.inputs());
-    return JsonText.members(
-        json -> {
-          json.writeObjectFieldStart("LATENCY");
-          write(json, request.times(), site, minutes);
-          json.writeEndObject();
-          if (statistics != null) {
-            json.writeObjectFieldStart("STATISTICS");
-            writeSummary(json, statistics, request.times(), site, minutes);
-            json.writeEndObject();
-          }
-        });
+    return JsonText.members(json -> {
+      json.writeObjectFieldStart("LATENCY");
+      write(json, request.times(), site, minutes);
+      json.writeEndObject();
+      if (statistics != null) {
+        json.writeObjectFieldStart("STATISTICS");
+        writeSummary(json, statistics, request.times(), site, minutes);
+        json.writeEndObject();
+      }
+    });
   }
 
   private static void write(JsonGenerator json, TimeText times, Site site, StationColumns minutes)

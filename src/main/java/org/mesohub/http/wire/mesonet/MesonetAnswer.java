@@ -276,9 +276,8 @@ public final class MesonetAnswer {
     }
     held.replaceAll(this::resolve);
     if (isOfEach) {
-      held.forEach(
-          (key, series) ->
-              latestCells += latest.computeIfAbsent(key, any -> new LatestValues()).add(series));
+      held.forEach((key, series) ->
+          latestCells += latest.computeIfAbsent(key, any -> new LatestValues()).add(series));
       cells = latestCells;
     } else if (request.isOrdered()) {
       waiting.putAll(held);

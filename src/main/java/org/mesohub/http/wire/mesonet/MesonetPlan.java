@@ -220,13 +220,12 @@ public final class MesonetPlan {
           .forEach(some -> steps.add(latestValue(request, some, one, List.of(one))));
       for (Derived derived : one.derived()) {
         byInputs(group, derived, airport.negate())
-            .forEach(
-                (inputs, deriving) -> {
-                  List<Sensor.Wanted> required =
-                      inputs.stream().map(id -> Sensor.Wanted.of(List.of(id), false)).toList();
-                  apart(deriving, held)
-                      .forEach(some -> steps.add(latestValue(request, some, one, required)));
-                });
+            .forEach((inputs, deriving) -> {
+              List<Sensor.Wanted> required =
+                  inputs.stream().map(id -> Sensor.Wanted.of(List.of(id), false)).toList();
+              apart(deriving, held)
+                  .forEach(some -> steps.add(latestValue(request, some, one, required)));
+            });
       }
     }
     group.stations.stream()

@@ -92,16 +92,15 @@ record MinMax(int days, long nowMicros, String dayZone, String timeZone) impleme
     var taken = new HashSet<String>();
     latest.forEach(sensor -> taken.add(sensor.value()));
     return "\"MINMAX\":"
-        + JsonText.object(
-            json -> {
-              for (Map.Entry<Sensor, List<Figures>> sensor : extremes.entrySet()) {
-                if (!sensor.getValue().get(0).isDirection()) {
-                  json.writeObjectFieldStart(named(sensor.getKey(), latest, taken).value());
-                  write(json, times, site, sensor.getValue());
-                  json.writeEndObject();
-                }
-              }
-            });
+        + JsonText.object(json -> {
+          for (Map.Entry<Sensor, List<Figures>> sensor : extremes.entrySet()) {
+            if (!sensor.getValue().get(0).isDirection()) {
+              json.writeObjectFieldStart(named(sensor.getKey(), latest, taken).value());
+              write(json, times, site, sensor.getValue());
+              json.writeEndObject();
+            }
+          }
+        });
   }
 
   private static Sensor named(Sensor sensor, List<Sensor> latest, Set<String> taken) {

@@ -190,14 +190,9 @@ record PrecipitationSeries(TimeRange range) implements Product {
     notices.add(
         site.key(), decoded.doubts.stream().filter(doubt -> range.contains(doubt.end())).toList());
     return decoded.layers.entrySet().stream()
-        .map(
-            one ->
-                new Reconciliation.Layer(
-                    one.getValue()::poll,
-                    one.getKey() / 2,
-                    one.getKey() % 2 == 1,
-                    kind,
-                    gauge.rules()))
+        .map(one ->
+            new Reconciliation.Layer(
+                one.getValue()::poll, one.getKey() / 2, one.getKey() % 2 == 1, kind, gauge.rules()))
         .toList();
   }
 

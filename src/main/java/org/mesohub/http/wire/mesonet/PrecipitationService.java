@@ -36,9 +36,8 @@ record PrecipitationService(
   private static final List<String> KINDS =
       Stream.concat(
               Sensor.namedIntervals(PlainNames.PRECIPITATION)
-                  .map(
-                      seconds ->
-                          VariableNames.of(Column.decimal(PlainNames.PRECIPITATION, seconds, ""))),
+                  .map(seconds ->
+                      VariableNames.of(Column.decimal(PlainNames.PRECIPITATION, seconds, ""))),
               Reports.VARIABLES.stream())
           .distinct()
           .toList();
@@ -146,14 +145,13 @@ record PrecipitationService(
     }
     var writer = new TotalWriter(request.times(), site);
     return "\"OBSERVATIONS\":"
-        + JsonText.object(
-            json -> {
-              if (mode.isEmpty()) {
-                writer.writeNumbered(json, windows.get(0), totals.get(0));
-              } else {
-                writeList(json, writer, totals);
-              }
-            });
+        + JsonText.object(json -> {
+          if (mode.isEmpty()) {
+            writer.writeNumbered(json, windows.get(0), totals.get(0));
+          } else {
+            writeList(json, writer, totals);
+          }
+        });
   }
 
   /**
@@ -197,18 +195,16 @@ record PrecipitationService(
       all.stream()
           .filter(one -> one.window() == window && one.row().variable().equals(name))
           // The total of all amounts repeats that of a named interval.
-          .filter(
-              one ->
-                  !name.equals(PlainNames.PRECIPITATION)
-                      || TotalWriter.kind(one).equals(name)
-                      || !KINDS.contains(TotalWriter.kind(one)))
+          .filter(one ->
+              !name.equals(PlainNames.PRECIPITATION)
+                  || TotalWriter.kind(one).equals(name)
+                  || !KINDS.contains(TotalWriter.kind(one)))
           .sorted(Comparator.comparingLong(one -> one.row().range().fromMicros()))
-          .forEachOrdered(
-              one ->
-                  intervals.merge(
-                      windows.get(window).number(one.row().range().fromMicros()),
-                      one,
-                      Figures::followedBy));
+          .forEachOrdered(one ->
+              intervals.merge(
+                  windows.get(window).number(one.row().range().fromMicros()),
+                  one,
+                  Figures::followedBy));
       totals.addAll(intervals.values());
     }
     return totals;

@@ -51,16 +51,15 @@ record QcSegments(TimeRange range, Set<Check> flags, boolean inside) implements 
             (segment.start == first && site.firstMicros() < read.fromMicros())
                 || (segment.end == last && site.lastMicros() >= read.toMicros());
         found.add(
-            JsonText.object(
-                json -> {
-                  json.writeStringField("sensor", sensor.name() + "_qc_" + sensor.number());
-                  json.writeFieldName("qc_flag");
-                  json.writeNumber(segment.flag.id);
-                  json.writeStringField("start", request.times().text(segment.start, site));
-                  json.writeStringField("end", request.times().text(segment.end, site));
-                  json.writeBooleanField("is_open", segment.end == last);
-                  json.writeBooleanField("is_truncated", isTruncated);
-                }));
+            JsonText.object(json -> {
+              json.writeStringField("sensor", sensor.name() + "_qc_" + sensor.number());
+              json.writeFieldName("qc_flag");
+              json.writeNumber(segment.flag.id);
+              json.writeStringField("start", request.times().text(segment.start, site));
+              json.writeStringField("end", request.times().text(segment.end, site));
+              json.writeBooleanField("is_open", segment.end == last);
+              json.writeBooleanField("is_truncated", isTruncated);
+            }));
       }
     }
     return found.isEmpty() ? null : "\"QC\":[" + String.join(",", found) + "]";

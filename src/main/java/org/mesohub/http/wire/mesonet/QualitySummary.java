@@ -78,11 +78,10 @@ final class QualitySummary {
   /** A member, after a comma, that has a name for the id of each check. */
   static String names(String member, Collection<Check> checks, Function<Check, String> name) {
     return ",\"%s\":".formatted(member)
-        + JsonText.object(
-            json -> {
-              for (Check check : checks) {
-                json.writeStringField(check.id, name.apply(check));
-              }
-            });
+        + JsonText.object(json -> {
+          for (Check check : checks) {
+            json.writeStringField(check.id, name.apply(check));
+          }
+        });
   }
 }

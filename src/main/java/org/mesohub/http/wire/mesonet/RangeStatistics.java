@@ -40,19 +40,18 @@ record RangeStatistics(TimeRange range, @Nullable Climatology season, StatisticF
       return null;
     }
     return "\"STATISTICS\":"
-        + JsonText.object(
-            json -> {
-              for (Map.Entry<Sensor, List<Figures>> sensor : sensors.entrySet()) {
-                Figures whole = sensor.getValue().get(0);
-                json.writeObjectFieldStart(sensor.getKey().series());
-                fields.write(
-                    json,
-                    request.times(),
-                    site,
-                    name -> name.equals("std") ? whole.populationDeviation() : whole.get(name));
-                json.writeEndObject();
-              }
-            });
+        + JsonText.object(json -> {
+          for (Map.Entry<Sensor, List<Figures>> sensor : sensors.entrySet()) {
+            Figures whole = sensor.getValue().get(0);
+            json.writeObjectFieldStart(sensor.getKey().series());
+            fields.write(
+                json,
+                request.times(),
+                site,
+                name -> name.equals("std") ? whole.populationDeviation() : whole.get(name));
+            json.writeEndObject();
+          }
+        });
   }
 
   @Override

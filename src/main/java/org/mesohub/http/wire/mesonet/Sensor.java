@@ -64,14 +64,13 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
 
   static {
     VariableDictionary.names(SOURCE)
-        .forEach(
-            (name, named) -> {
-              if (!name.contains("_set_")) {
-                NAMES
-                    .computeIfAbsent(named.variable().id(), id -> new LinkedHashMap<>())
-                    .putIfAbsent(named.column().intervalSeconds(), name);
-              }
-            });
+        .forEach((name, named) -> {
+          if (!name.contains("_set_")) {
+            NAMES
+                .computeIfAbsent(named.variable().id(), id -> new LinkedHashMap<>())
+                .putIfAbsent(named.column().intervalSeconds(), name);
+          }
+        });
   }
 
   Sensor(String name, int number, boolean derived, Column column) {
@@ -147,13 +146,12 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
       }
     }
     var sensors = new ArrayList<Sensor>();
-    byName.forEach(
-        (name, columns) -> {
-          columns.sort(ORDER);
-          for (int i = 0; i < columns.size(); i++) {
-            sensors.add(new Sensor(name, i + 1, name.equals(DERIVED), columns.get(i)));
-          }
-        });
+    byName.forEach((name, columns) -> {
+      columns.sort(ORDER);
+      for (int i = 0; i < columns.size(); i++) {
+        sensors.add(new Sensor(name, i + 1, name.equals(DERIVED), columns.get(i)));
+      }
+    });
     return sensors;
   }
 

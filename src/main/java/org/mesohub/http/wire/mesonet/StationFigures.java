@@ -68,24 +68,21 @@ final class StationFigures {
     var series = new TreeMap<Column, List<Figures>>();
     of(site).stream()
         .collect(Collectors.groupingBy(one -> List.of(one.row().variable(), one.row().unit())))
-        .forEach(
-            (key, own) ->
-                column(key.get(0), site)
-                    .ifPresent(one -> series.put(one.withUnit(key.get(1)), own)));
+        .forEach((key, own) ->
+            column(key.get(0), site).ifPresent(one -> series.put(one.withUnit(key.get(1)), own)));
     var found = new LinkedHashMap<Sensor, List<Figures>>();
     for (Sensor sensor : sensors.computeIfAbsent(List.copyOf(series.keySet()), this::sensors)) {
       var periods = new TreeMap<String, List<Figures>>();
-      series.forEach(
-          (column, own) -> {
-            Column plain = PlainNames.plain(column);
-            if (sensor.isOf(column) || (plain != null && sensor.isOf(plain))) {
-              for (Figures one : own) {
-                periods
-                    .computeIfAbsent(one.row().period(), any -> new ArrayList<>(1))
-                    .add(one.in(sensor.column().unit()));
-              }
-            }
-          });
+      series.forEach((column, own) -> {
+        Column plain = PlainNames.plain(column);
+        if (sensor.isOf(column) || (plain != null && sensor.isOf(plain))) {
+          for (Figures one : own) {
+            periods
+                .computeIfAbsent(one.row().period(), any -> new ArrayList<>(1))
+                .add(one.in(sensor.column().unit()));
+          }
+        }
+      });
       List<Figures> joined =
           periods.values().stream()
               .map(all -> all.size() == 1 ? all.get(0) : Figures.join(all))

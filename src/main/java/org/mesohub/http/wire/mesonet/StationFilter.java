@@ -230,17 +230,16 @@ public record StationFilter(
     if (namesStations()) {
       (needsAllNames() ? sites.stream() : SiteIndex.candidates(sites, stations.spelled()))
           .flatMap(Site::keys)
-          .forEach(
-              key -> {
-                for (String name : StationIds.names(key)) {
-                  if (stations.wanted().contains(Choice.fold(name))) {
-                    unmatched.remove(Choice.fold(name));
-                    ids.add(
-                        new StationSelector(
-                            name.equals(key.station()) ? "" : key.network(), key.station()));
-                  }
-                }
-              });
+          .forEach(key -> {
+            for (String name : StationIds.names(key)) {
+              if (stations.wanted().contains(Choice.fold(name))) {
+                unmatched.remove(Choice.fold(name));
+                ids.add(
+                    new StationSelector(
+                        name.equals(key.station()) ? "" : key.network(), key.station()));
+              }
+            }
+          });
     }
     stations.spelled().stream()
         .filter(name -> unmatched.contains(Choice.fold(name)))
@@ -409,25 +408,21 @@ public record StationFilter(
         "radius: several clusters have station '%s'; name one of %s"
             .formatted(radius.station, named.stream().map(Site::key).toList()));
     return named.stream()
-        .<@Nullable Found>map(
-            site ->
-                Sitings.select(
-                    request, site, then -> then.hasPosition() ? new Found(then, 0) : null))
+        .<@Nullable Found>map(site ->
+            Sitings.select(request, site, then -> then.hasPosition() ? new Found(then, 0) : null))
         .filter(Objects::nonNull)
         .map(Found::site)
         .findFirst()
-        .map(
-            site ->
-                new Radius(
-                    "",
-                    Double.parseDouble(site.latitude()),
-                    Double.parseDouble(site.longitude()),
-                    radius.miles))
-        .orElseThrow(
-            () ->
-                new InvalidQueryException(
-                    "radius: no station '%s' with a position is known; give latitude,longitude,miles"
-                        .formatted(radius.station)));
+        .map(site ->
+            new Radius(
+                "",
+                Double.parseDouble(site.latitude()),
+                Double.parseDouble(site.longitude()),
+                radius.miles))
+        .orElseThrow(() ->
+            new InvalidQueryException(
+                "radius: no station '%s' with a position is known; give latitude,longitude,miles"
+                    .formatted(radius.station)));
   }
 
   /**

@@ -60,28 +60,25 @@ public record StatisticsRead(StatisticsOptions options, int window) {
       var selector = new StationSelector(site.key().network(), site.key().station());
       Sitings.selectedTimes(site, request).stream()
           .flatMap(times -> aggregate.spans(site, times))
-          .forEach(
-              span ->
-                  needs
-                      .computeIfAbsent(new Need(span, variables, derive), any -> new ArrayList<>())
-                      .add(selector));
+          .forEach(span ->
+              needs
+                  .computeIfAbsent(new Need(span, variables, derive), any -> new ArrayList<>())
+                  .add(selector));
     }
     var reads = new ArrayList<StatisticsRead>();
-    needs.forEach(
-        (need, stations) -> {
-          Selection keys =
-              whole != null && stations.size() == sites.size()
-                  ? whole
-                  : Selection.ALL.withStations(stations);
-          int count = need.variables.size();
-          for (int from = 0; from < count; from += StatisticsRequest.NAMES_MAX) {
-            List<String> some =
-                need.variables.subList(from, Math.min(count, from + StatisticsRequest.NAMES_MAX));
-            reads.add(
-                new StatisticsRead(
-                    options(request, aggregate, need, keys, some), need.span.window()));
-          }
-        });
+    needs.forEach((need, stations) -> {
+      Selection keys =
+          whole != null && stations.size() == sites.size()
+              ? whole
+              : Selection.ALL.withStations(stations);
+      int count = need.variables.size();
+      for (int from = 0; from < count; from += StatisticsRequest.NAMES_MAX) {
+        List<String> some =
+            need.variables.subList(from, Math.min(count, from + StatisticsRequest.NAMES_MAX));
+        reads.add(
+            new StatisticsRead(options(request, aggregate, need, keys, some), need.span.window()));
+      }
+    });
     return reads;
   }
 
@@ -102,13 +99,12 @@ public record StatisticsRead(StatisticsOptions options, int window) {
             : asked.stream())
         .distinct()
         .filter(Sensor::isVariable)
-        .filter(
-            id ->
-                VariableDictionary.variable(id)
-                    .map(Variable::kind)
-                    .or(() -> Derived.named(id).map(derived -> derived.column().kind()))
-                    .filter(kind -> kind != ValueKind.TEXT)
-                    .isPresent())
+        .filter(id ->
+            VariableDictionary.variable(id)
+                .map(Variable::kind)
+                .or(() -> Derived.named(id).map(derived -> derived.column().kind()))
+                .filter(kind -> kind != ValueKind.TEXT)
+                .isPresent())
         .sorted()
         .toList();
   }

@@ -151,16 +151,15 @@ public final class Field {
   /** What {@link #json} tells of stations whatever they report. */
   public static Stream<String> told(List<Site> sites) {
     return sites.stream()
-        .flatMap(
-            site ->
-                Stream.of(
-                    site.key().network(),
-                    site.key().station(),
-                    site.latitude(),
-                    site.longitude(),
-                    site.name(),
-                    site.networkName(),
-                    site.timeline().varies() ? site.timeline().toString() : ""));
+        .flatMap(site ->
+            Stream.of(
+                site.key().network(),
+                site.key().station(),
+                site.latitude(),
+                site.longitude(),
+                site.name(),
+                site.networkName(),
+                site.timeline().varies() ? site.timeline().toString() : ""));
   }
 
   /**
@@ -243,12 +242,11 @@ public final class Field {
         dots.add(new Dot(key, latitude, longitude, then.name(), left.remove(key)));
       }
     }
-    left.forEach(
-        (key, value) -> {
-          if (value.hasPosition()) {
-            dots.add(new Dot(key, value.latitude(), value.longitude(), "", value));
-          }
-        });
+    left.forEach((key, value) -> {
+      if (value.hasPosition()) {
+        dots.add(new Dot(key, value.latitude(), value.longitude(), "", value));
+      }
+    });
     return dots;
   }
 
@@ -265,13 +263,12 @@ public final class Field {
     }
     out.append(
         positions.keySet().stream()
-            .map(
-                one ->
-                    "{\"variable\":%s,\"level\":%s,\"interval\":%d}"
-                        .formatted(
-                            JsonText.quote(one.variable()),
-                            JsonText.quote(one.level()),
-                            one.intervalSeconds()))
+            .map(one ->
+                "{\"variable\":%s,\"level\":%s,\"interval\":%d}"
+                    .formatted(
+                        JsonText.quote(one.variable()),
+                        JsonText.quote(one.level()),
+                        one.intervalSeconds()))
             .collect(Collectors.joining(",", ",\"columns\":[", "]")));
     if (positions.size() > 1) {
       numbers(

@@ -99,11 +99,10 @@ public record FieldRequest(
             : VariableDictionary.named(meant)
                 .map(named -> named.variable().id())
                 .or(() -> Derived.named(meant).map(Derived::variable))
-                .orElseThrow(
-                    () ->
-                        new InvalidQueryException(
-                            "variable: '%s' is not known; the closest matches are %s"
-                                .formatted(name, String.join(", ", nearest(name, sites)))));
+                .orElseThrow(() ->
+                    new InvalidQueryException(
+                        "variable: '%s' is not known; the closest matches are %s"
+                            .formatted(name, String.join(", ", nearest(name, sites)))));
     if (!FieldVariables.isMapped(id)) {
       throw new InvalidQueryException(
           "variable: '%s' is a text or a coordinate; choose a measured quantity".formatted(name));
@@ -157,9 +156,8 @@ public record FieldRequest(
     List<Site> shown =
         sites.stream()
             .filter(Site::hasPosition)
-            .filter(
-                site ->
-                    site.variables().contains(variable) || available.of(site).contains(variable))
+            .filter(site ->
+                site.variables().contains(variable) || available.of(site).contains(variable))
             .toList();
     return shown.isEmpty() ? sites : shown;
   }

@@ -37,14 +37,11 @@ public final class FieldVariables {
     var known = new FieldVariables();
     FieldRequest.inNetwork(sites, network).stream().filter(Site::hasPosition).forEach(known::of);
     var variables = new TreeMap<String, Boolean>();
-    known.byEquipment.forEach(
-        (equipment, ids) ->
-            ids.forEach(
-                id -> {
-                  boolean derived =
-                      !equipment.variables.contains(id) && Derived.named(id).isPresent();
-                  variables.merge(id, derived, Boolean::logicalAnd);
-                }));
+    known.byEquipment.forEach((equipment, ids) ->
+        ids.forEach(id -> {
+          boolean derived = !equipment.variables.contains(id) && Derived.named(id).isPresent();
+          variables.merge(id, derived, Boolean::logicalAnd);
+        }));
     variables.keySet().removeIf(numeric(stored).negate());
     return variables;
   }
@@ -62,9 +59,8 @@ public final class FieldVariables {
   public static List<String> derivable(Site site) {
     return new FieldVariables()
         .of(site).stream()
-            .filter(
-                id ->
-                    Derived.named(id).isPresent() && isMapped(id) && !site.variables().contains(id))
+            .filter(id ->
+                Derived.named(id).isPresent() && isMapped(id) && !site.variables().contains(id))
             .sorted()
             .toList();
   }
@@ -74,12 +70,11 @@ public final class FieldVariables {
     var own = new TreeMap<String, String>();
     stored.stream()
         .filter(one -> !isText(one) && VariableDictionary.variable(one.variable()).isEmpty())
-        .forEach(
-            one ->
-                own.merge(
-                    one.variable(),
-                    Units.code(one.unit()).isPresent() ? units.unit(one) : "",
-                    (a, b) -> a.isEmpty() ? b : a));
+        .forEach(one ->
+            own.merge(
+                one.variable(),
+                Units.code(one.unit()).isPresent() ? units.unit(one) : "",
+                (a, b) -> a.isEmpty() ? b : a));
     return own;
   }
 

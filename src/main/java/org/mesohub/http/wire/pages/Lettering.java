@@ -72,11 +72,10 @@ final class Lettering {
     String face = bold ? "1" : "0";
     String spelled =
         text.codePoints()
-            .mapToObj(
-                c ->
-                    OUTLINES.containsKey(face + Character.toString(c))
-                        ? Character.toString(c)
-                        : "[U+%04X]".formatted(c))
+            .mapToObj(c ->
+                OUTLINES.containsKey(face + Character.toString(c))
+                    ? Character.toString(c)
+                    : "[U+%04X]".formatted(c))
             .collect(Collectors.joining());
     Glyph shaped = spelled.equals(text) ? null : fromSystemFonts(text, bold);
     return shaped != null

@@ -180,9 +180,8 @@ public final class Meteogram {
         .max(
             Comparator.comparing(
                     (Column column) -> amount || column.intervalSeconds() < DAY_SECONDS)
-                .thenComparingLong(
-                    column ->
-                        Arrays.stream(table.numbers(column)).filter(v -> !Double.isNaN(v)).count())
+                .thenComparingLong(column ->
+                    Arrays.stream(table.numbers(column)).filter(v -> !Double.isNaN(v)).count())
                 .thenComparingInt(column -> -column.intervalSeconds()));
   }
 

@@ -58,16 +58,15 @@ public final class Reporting {
       }
     }
     var networks = new ArrayList<Network>();
-    byNetwork.forEach(
-        (id, own) ->
-            networks.add(
-                new Network(
-                    id,
-                    own.get(0).networkName(),
-                    own.size(),
-                    own.stream().mapToLong(Site::lastMicros).max().orElse(0),
-                    quantile(delays.get(id), 0.5),
-                    quantile(delays.get(id), 0.95))));
+    byNetwork.forEach((id, own) ->
+        networks.add(
+            new Network(
+                id,
+                own.get(0).networkName(),
+                own.size(),
+                own.stream().mapToLong(Site::lastMicros).max().orElse(0),
+                quantile(delays.get(id), 0.5),
+                quantile(delays.get(id), 0.95))));
     networks.sort(Comparator.comparingInt(Network::stations).reversed());
     return networks;
   }

@@ -76,13 +76,11 @@ public record SeriesRequest(
   /** As the other {@code parse}, with the station and the zone that the caller has resolved. */
   public static SeriesRequest parse(
       Params params, long nowMicros, Set<String> more, StationSelector station, ZoneId zone) {
-    REFUSED.forEach(
-        (name, reason) -> {
-          if (params.has(name)) {
-            throw new InvalidQueryException(
-                name + ": does not apply, as " + reason + "; remove it");
-          }
-        });
+    REFUSED.forEach((name, reason) -> {
+      if (params.has(name)) {
+        throw new InvalidQueryException(name + ": does not apply, as " + reason + "; remove it");
+      }
+    });
     var names = new HashSet<>(List.of(NAMES.split(" ", -1)));
     names.addAll(more);
     params.allow(names);

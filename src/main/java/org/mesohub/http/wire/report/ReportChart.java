@@ -92,13 +92,11 @@ final class ReportChart {
 
   private DoubleSummaryStatistics range(List<String> figures, boolean withNormals) {
     return parts.stream()
-        .flatMapToDouble(
-            part ->
-                figures.stream()
-                    .flatMapToDouble(
-                        one ->
-                            DoubleStream.of(
-                                value(part, one), withNormals ? normal(part, one) : Double.NaN)))
+        .flatMapToDouble(part ->
+            figures.stream()
+                .flatMapToDouble(one ->
+                    DoubleStream.of(
+                        value(part, one), withNormals ? normal(part, one) : Double.NaN)))
         .filter(Double::isFinite)
         .summaryStatistics();
   }

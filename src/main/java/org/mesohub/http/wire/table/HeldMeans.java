@@ -147,10 +147,8 @@ public final class HeldMeans {
       }
     }
     var cells = new ArrayList<>(rows.cells());
-    states.forEach(
-        (column, left) ->
-            cells.set(
-                column, new Cells.Numbers(left, ((Cells.Numbers) cells.get(column)).unscaled())));
+    states.forEach((column, left) ->
+        cells.set(column, new Cells.Numbers(left, ((Cells.Numbers) cells.get(column)).unscaled())));
     int[] inRange =
         IntStream.range(0, rows.count())
             .filter(row -> range.contains(batch.timeMicros()[source.applyAsInt(row)]))

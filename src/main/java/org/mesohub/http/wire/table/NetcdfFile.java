@@ -121,11 +121,10 @@ public final class NetcdfFile {
     out.append(new byte[] {'C', 'D', 'F', 2});
     Binary.big(out, 0, Integer.BYTES);
     list(out, DIMENSIONS, sizes.size());
-    sizes.forEach(
-        (name, size) -> {
-          name(out, name);
-          Binary.big(out, size, Integer.BYTES);
-        });
+    sizes.forEach((name, size) -> {
+      name(out, name);
+      Binary.big(out, size, Integer.BYTES);
+    });
     attributes(out, attributes);
     list(out, VARIABLES, variables.size());
     List<String> order = List.copyOf(sizes.keySet());
@@ -164,19 +163,18 @@ public final class NetcdfFile {
 
   private static void attributes(ByteBuilder out, Map<String, Object> attributes) {
     list(out, ATTRIBUTES, attributes.size());
-    attributes.forEach(
-        (name, value) -> {
-          name(out, name);
-          if (value instanceof double[] numbers) {
-            Binary.big(out, DOUBLE, Integer.BYTES);
-            Binary.big(out, numbers.length, Integer.BYTES);
-            for (double number : numbers) {
-              Binary.big(out, Double.doubleToLongBits(number), Double.BYTES);
-            }
-          } else {
-            Binary.big(out, CHAR, Integer.BYTES);
-            text(out, Binary.utf8((String) value));
-          }
-        });
+    attributes.forEach((name, value) -> {
+      name(out, name);
+      if (value instanceof double[] numbers) {
+        Binary.big(out, DOUBLE, Integer.BYTES);
+        Binary.big(out, numbers.length, Integer.BYTES);
+        for (double number : numbers) {
+          Binary.big(out, Double.doubleToLongBits(number), Double.BYTES);
+        }
+      } else {
+        Binary.big(out, CHAR, Integer.BYTES);
+        text(out, Binary.utf8((String) value));
+      }
+    });
   }
 }

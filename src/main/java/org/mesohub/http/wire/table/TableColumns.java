@@ -91,17 +91,14 @@ public final class TableColumns {
   /** The cloud base again under its accurate name, unless a stored column has that name. */
   private static List<TableColumn> aliases(List<TableColumn> columns) {
     return columns.stream()
-        .filter(
-            column ->
-                column.quantity() != null
-                    && column.quantity().variable().equals(VariableDictionary.CLOUD_BASE))
-        .map(
-            column ->
-                column.withName(
-                    column
-                        .name()
-                        .replace(
-                            VariableDictionary.CLOUD_BASE, VariableDictionary.CLOUD_BASE_ALIAS)))
+        .filter(column ->
+            column.quantity() != null
+                && column.quantity().variable().equals(VariableDictionary.CLOUD_BASE))
+        .map(column ->
+            column.withName(
+                column
+                    .name()
+                    .replace(VariableDictionary.CLOUD_BASE, VariableDictionary.CLOUD_BASE_ALIAS)))
         .filter(alias -> columns.stream().noneMatch(column -> column.name().equals(alias.name())))
         .toList();
   }

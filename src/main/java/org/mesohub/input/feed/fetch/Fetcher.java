@@ -117,11 +117,10 @@ public final class Fetcher {
             .filter(text -> !text.isEmpty())
             .map(WebAddress::escapeBytes)
             .flatMap(from::resolve)
-            .orElseThrow(
-                () ->
-                    FetchException.permanent(
-                        "the server redirects to something that is no HTTP or HTTPS URL; check"
-                            + " the URL"));
+            .orElseThrow(() ->
+                FetchException.permanent(
+                    "the server redirects to something that is no HTTP or HTTPS URL; check"
+                        + " the URL"));
     if (from.isSecure() && !to.isSecure()) {
       throw FetchException.permanent(
           "the server redirects from HTTPS to "

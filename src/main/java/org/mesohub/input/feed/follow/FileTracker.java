@@ -102,12 +102,11 @@ final class FileTracker {
         }
       }
     }
-    unknown.forEach(
-        (path, stamp) -> {
-          if (isFree(path)) {
-            add(path, stamp, now);
-          }
-        });
+    unknown.forEach((path, stamp) -> {
+      if (isFree(path)) {
+        add(path, stamp, now);
+      }
+    });
   }
 
   /** Looks for files that were just lost, among new files and in their own folders. */

@@ -104,12 +104,11 @@ public final class FollowedPaths {
         .removeIf(file -> FolderListing.isLeftover(file) || CheckpointFolder.isCheckpoint(file));
     for (Path folder : files.stream().map(FollowedPaths::folderOf).distinct().toList()) {
       filesIn(folder, file -> files.stream().anyMatch(named -> isRotated(named, file)))
-          .forEach(
-              (file, stamp) -> {
-                if (stamp.modifiedMicros() > sinceMicros) {
-                  found.put(file, stamp);
-                }
-              });
+          .forEach((file, stamp) -> {
+            if (stamp.modifiedMicros() > sinceMicros) {
+              found.put(file, stamp);
+            }
+          });
     }
     for (Path file : files) {
       stamp(file).ifPresent(stamp -> found.put(file, stamp));

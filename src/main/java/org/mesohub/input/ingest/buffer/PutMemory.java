@@ -47,8 +47,7 @@ public final class PutMemory {
   public PutMemory(long bytesMax) {
     this.buffers = new Pool(bytesMax);
     this.stations = new Pool(2 * bytesMax);
-    this.wideSlots =
-        new Semaphore(Math.clamp(bytesMax / WIDE_PUT_BYTES, 1, 1_024), true);
+    this.wideSlots = new Semaphore(Math.clamp(bytesMax / WIDE_PUT_BYTES, 1, 1_024), true);
   }
 
   /**
@@ -112,10 +111,9 @@ public final class PutMemory {
 
     private boolean isGuaranteed(long total) {
       return pool.byCaller.entrySet().stream()
-          .anyMatch(
-              other ->
-                  !other.getKey().equals(caller)
-                      && total - other.getValue() <= pool.bytesMax / GUARANTEED_PART);
+          .anyMatch(other ->
+              !other.getKey().equals(caller)
+                  && total - other.getValue() <= pool.bytesMax / GUARANTEED_PART);
     }
 
     private void resize(long bytes) {

@@ -108,17 +108,15 @@ public final class StationSpellings {
     for (StationKey key : added) {
       known.add(key);
       Stream.of(known.lower(key), known.higher(key))
-          .filter(
-              other ->
-                  other != null
-                      && other.network().equals(key.network())
-                      && other.station().equalsIgnoreCase(key.station()))
+          .filter(other ->
+              other != null
+                  && other.network().equals(key.network())
+                  && other.station().equalsIgnoreCase(key.station()))
           .findFirst()
-          .ifPresent(
-              other ->
-                  warn.accept(
-                      "station '%s' differs from '%s' only by case, and is stored separately; if they are one station, join them with 'mesohub station rename'"
-                          .formatted(key, other)));
+          .ifPresent(other ->
+              warn.accept(
+                  "station '%s' differs from '%s' only by case, and is stored separately; if they are one station, join them with 'mesohub station rename'"
+                      .formatted(key, other)));
     }
     if (isDryRun) {
       added.forEach(known::remove);

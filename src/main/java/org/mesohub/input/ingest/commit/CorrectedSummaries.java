@@ -93,12 +93,11 @@ final class CorrectedSummaries {
         reader.of(midnights.stream().map(row -> summaryOf(rows, row)).toList());
     List<Integer> summarized =
         midnights.stream()
-            .filter(
-                row -> {
-                  RowHistory summary = Objects.requireNonNull(histories.get(summaryOf(rows, row)));
-                  return SummaryCells.dailyCells(rows, row).stream()
-                      .anyMatch(daily -> SummaryCells.hasValue(summary, daily.column()));
-                })
+            .filter(row -> {
+              RowHistory summary = Objects.requireNonNull(histories.get(summaryOf(rows, row)));
+              return SummaryCells.dailyCells(rows, row).stream()
+                  .anyMatch(daily -> SummaryCells.hasValue(summary, daily.column()));
+            })
             .toList();
     Set<RowKey> neighbours = new HashSet<>();
     for (int row : summarized) {

@@ -95,17 +95,16 @@ public final class DayTally {
   public List<DayDelta> deltas(CatalogueState basis) {
     List<DayDelta> deltas = new ArrayList<>(days.size());
     List<String> names = networks();
-    days.forEach(
-        (epochDay, tally) ->
-            deltas.add(
-                DayDelta.newBuilder()
-                    .setEpochDay(epochDay)
-                    .setRows(tally.created)
-                    .setChanged(tally.changed)
-                    .setSupersedes(tally.supersedes)
-                    .setNetworkBits(bits(tally.networks, names))
-                    .setBasis(basis.dayVersion(new Day(epochDay)))
-                    .build()));
+    days.forEach((epochDay, tally) ->
+        deltas.add(
+            DayDelta.newBuilder()
+                .setEpochDay(epochDay)
+                .setRows(tally.created)
+                .setChanged(tally.changed)
+                .setSupersedes(tally.supersedes)
+                .setNetworkBits(bits(tally.networks, names))
+                .setBasis(basis.dayVersion(new Day(epochDay)))
+                .build()));
     return deltas;
   }
 }

@@ -75,11 +75,10 @@ public final class FileGroup {
     }
     footprint
         .spans()
-        .forEach(
-            (station, span) ->
-                spans
-                    .computeIfAbsent(station, added -> new TreeMap<>())
-                    .put(span.firstMicros(), span.lastMicros()));
+        .forEach((station, span) ->
+            spans
+                .computeIfAbsent(station, added -> new TreeMap<>())
+                .put(span.firstMicros(), span.lastMicros()));
     return true;
   }
 

@@ -134,42 +134,38 @@ public final class OwnPuts {
   private void classify(Set<Long> begun, Set<String> variables, boolean all) {
     Map<Long, Extent> extents = new HashMap<>();
     Set<StationKey> ownStations = new HashSet<>(stations);
-    scan(
-        (commit, rows, row) -> {
-          Extent extent = extents.computeIfAbsent(commit, added -> new Extent());
-          extent.first = Math.min(extent.first, rows.timeMicros()[row]);
-          extent.last = Math.max(extent.last, rows.timeMicros()[row]);
-          long next = rows.timeMicros()[row] + MINUTE;
-          if (next < extent.midnight
-              && SummaryCells.isMidnight(next)
-              && !SummaryCells.dailyCells(rows, row).isEmpty()) {
-            extent.midnight = next;
-          }
-          boolean isShared = stations.contains(rows.stationAt(row));
-          extent.sharesStation |= isShared;
-          extent.hasOtherStation |= !isShared;
-          extent.sharesVariable = extent.sharesVariable || hasAny(rows, row, variables);
-          if (!isShared && begun.contains(commit)) {
-            ownStations.add(rows.stationAt(row));
-          }
-        });
+    scan((commit, rows, row) -> {
+      Extent extent = extents.computeIfAbsent(commit, added -> new Extent());
+      extent.first = Math.min(extent.first, rows.timeMicros()[row]);
+      extent.last = Math.max(extent.last, rows.timeMicros()[row]);
+      long next = rows.timeMicros()[row] + MINUTE;
+      if (next < extent.midnight
+          && SummaryCells.isMidnight(next)
+          && !SummaryCells.dailyCells(rows, row).isEmpty()) {
+        extent.midnight = next;
+      }
+      boolean isShared = stations.contains(rows.stationAt(row));
+      extent.sharesStation |= isShared;
+      extent.hasOtherStation |= !isShared;
+      extent.sharesVariable = extent.sharesVariable || hasAny(rows, row, variables);
+      if (!isShared && begun.contains(commit)) {
+        ownStations.add(rows.stationAt(row));
+      }
+    });
     boolean isOnly = extents.values().stream().filter(one -> one.sharesStation).count() == 1;
-    extents.forEach(
-        (commit, extent) -> {
-          boolean isInDays =
-              extent.sharesStation
-                  && extent.liesWithin(
-                      Day.of(period.getMin()).startMicros(),
-                      Day.of(period.getMax()).endMicros() - 1);
-          boolean isInPeriod =
-              isOnly ? isInDays : extent.liesWithin(period.getMin(), period.getMax());
-          if (all || begun.contains(commit) || (isInPeriod && extent.sharesVariable)) {
-            own.add(commit);
-          } else {
-            others.add(commit);
-            isUnclear |= isInDays;
-          }
-        });
+    extents.forEach((commit, extent) -> {
+      boolean isInDays =
+          extent.sharesStation
+              && extent.liesWithin(
+                  Day.of(period.getMin()).startMicros(), Day.of(period.getMax()).endMicros() - 1);
+      boolean isInPeriod = isOnly ? isInDays : extent.liesWithin(period.getMin(), period.getMax());
+      if (all || begun.contains(commit) || (isInPeriod && extent.sharesVariable)) {
+        own.add(commit);
+      } else {
+        others.add(commit);
+        isUnclear |= isInDays;
+      }
+    });
     if (!others.isEmpty()) {
       isUnclear |= own.isEmpty();
       describeOthers(ownStations);
@@ -178,28 +174,26 @@ public final class OwnPuts {
 
   private static boolean hasAny(ObservationBatch rows, int row, Set<String> variables) {
     return rows.columns().stream()
-        .anyMatch(
-            cells ->
-                cells.states()[row] != CellState.ABSENT
-                    && variables.contains(cells.column().variable()));
+        .anyMatch(cells ->
+            cells.states()[row] != CellState.ABSENT
+                && variables.contains(cells.column().variable()));
   }
 
   private void describeOthers(Set<StationKey> ownStations) {
-    scan(
-        (commit, rows, row) -> {
-          if (!own.contains(commit)) {
-            long time = rows.timeMicros()[row];
-            otherPeriod.accept(time);
-            if (otherStations.size() <= NAMES_MAX) {
-              otherStations.add(rows.stationAt(row));
-            }
-            // Consecutive files may share their first and last row.
-            isUnclear |=
-                period.getMin() < time
-                    && time < period.getMax()
-                    && ownStations.contains(rows.stationAt(row));
-          }
-        });
+    scan((commit, rows, row) -> {
+      if (!own.contains(commit)) {
+        long time = rows.timeMicros()[row];
+        otherPeriod.accept(time);
+        if (otherStations.size() <= NAMES_MAX) {
+          otherStations.add(rows.stationAt(row));
+        }
+        // Consecutive files may share their first and last row.
+        isUnclear |=
+            period.getMin() < time
+                && time < period.getMax()
+                && ownStations.contains(rows.stationAt(row));
+      }
+    });
   }
 
   /** Visits the source's versions that are neither deleted nor withdrawn. */

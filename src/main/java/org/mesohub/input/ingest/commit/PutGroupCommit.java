@@ -156,14 +156,13 @@ public final class PutGroupCommit {
   public static @Nullable ApiException shortage(Space space) {
     return space
         .shortage()
-        .map(
-            why ->
-                new ApiException(
-                    ApiException.Reason.OVERLOADED,
-                    why
-                        + "; nothing was stored, reads still work: free space or add a node, then"
-                        + " try again",
-                    new StoreException(StoreException.Reason.FULL, why, null)))
+        .map(why ->
+            new ApiException(
+                ApiException.Reason.OVERLOADED,
+                why
+                    + "; nothing was stored, reads still work: free space or add a node, then"
+                    + " try again",
+                new StoreException(StoreException.Reason.FULL, why, null)))
         .orElse(null);
   }
 

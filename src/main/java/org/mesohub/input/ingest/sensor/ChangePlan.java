@@ -99,24 +99,22 @@ final class ChangePlan {
     }
     List<SensorList.Row> found = List.copyOf(byHeading.values());
     if (found.stream()
-        .anyMatch(
-            row ->
-                !row.sensor().agreesWith(found.get(0).sensor())
-                    || !row.sensor().heading().equalsIgnoreCase(found.get(0).sensor().heading()))) {
+        .anyMatch(row ->
+            !row.sensor().agreesWith(found.get(0).sensor())
+                || !row.sensor().heading().equalsIgnoreCase(found.get(0).sensor().heading()))) {
       throw ApiException.invalid(
           "'%s' names several sensors: %s; name one as 'mesohub sensors list' does, if need be with --table ID"
               .formatted(
                   name,
                   found.stream()
-                      .map(
-                          row ->
-                              "'%s' (%s%s)"
-                                  .formatted(
-                                      row.sensor().heading(),
-                                      ColumnText.everyday(row.sensor()),
-                                      row.table() == null || row.isOfField()
-                                          ? ""
-                                          : "; table " + row.table().id()))
+                      .map(row ->
+                          "'%s' (%s%s)"
+                              .formatted(
+                                  row.sensor().heading(),
+                                  ColumnText.everyday(row.sensor()),
+                                  row.table() == null || row.isOfField()
+                                      ? ""
+                                      : "; table " + row.table().id()))
                       .collect(Collectors.joining(", "))));
     }
     return found;
@@ -145,15 +143,13 @@ final class ChangePlan {
         Stream.concat(
                 usual.stream().filter(isStored),
                 list.stored().keySet().stream()
-                    .filter(
-                        one ->
-                            usual.stream()
-                                .anyMatch(
-                                    other ->
-                                        other
-                                            .withUnit(one.unit())
-                                            .withInterval(one.intervalSeconds())
-                                            .equals(one))))
+                    .filter(one ->
+                        usual.stream()
+                            .anyMatch(other ->
+                                other
+                                    .withUnit(one.unit())
+                                    .withInterval(one.intervalSeconds())
+                                    .equals(one))))
             .findFirst()
             .orElse(null);
     if (former == null) {

@@ -32,21 +32,15 @@ final class FollowingRules {
    */
   FollowingRules(CatalogueState state, ValueMove move, TimeRange period) {
     Map<StationKey, Map<ValueMove.Route, TimeRange>> byStation = new TreeMap<>();
-    move.moved.forEach(
-        (route, moved) ->
-            moved.stations.forEach(
-                (station, span) ->
-                    byStation
-                        .computeIfAbsent(station, any -> new LinkedHashMap<>())
-                        .put(route, span)));
-    byStation.forEach(
-        (station, routes) -> {
-          var selector = new StationSelector(station.network(), station.station());
-          for (Edit rule :
-              state.edits().rules().select(period, List.of(selector), Set.of()).edits()) {
-            follow(rule, station, routes, move.remaining.getOrDefault(station, Set.of()), period);
-          }
-        });
+    move.moved.forEach((route, moved) ->
+        moved.stations.forEach((station, span) ->
+            byStation.computeIfAbsent(station, any -> new LinkedHashMap<>()).put(route, span)));
+    byStation.forEach((station, routes) -> {
+      var selector = new StationSelector(station.network(), station.station());
+      for (Edit rule : state.edits().rules().select(period, List.of(selector), Set.of()).edits()) {
+        follow(rule, station, routes, move.remaining.getOrDefault(station, Set.of()), period);
+      }
+    });
   }
 
   private void follow(

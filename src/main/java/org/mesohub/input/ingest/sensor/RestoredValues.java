@@ -68,10 +68,9 @@ record RestoredValues(SensorStore store, ValueCorrector corrector, Supplier<Stri
   void takeBack(String putId, long revert, String principal) {
     List<Applied> undone =
         store.tables().stream()
-            .flatMap(
-                table ->
-                    table.made(one -> one.getPutId().equals(putId)).stream()
-                        .map(made -> new Applied(table, made, List.of())))
+            .flatMap(table ->
+                table.made(one -> one.getPutId().equals(putId)).stream()
+                    .map(made -> new Applied(table, made, List.of())))
             .toList();
     RecordedTable.Made first = undone.get(0).made;
     String network = store.network(undone.get(0).table);
@@ -108,14 +107,13 @@ record RestoredValues(SensorStore store, ValueCorrector corrector, Supplier<Stri
             : table.sensors(List.of(list.station())).stream().filter(heading::hasHeadingOf);
     return base.flatMap(one -> list.periods(table, one).stream())
         .filter(row -> row.sensor().column() != null)
-        .map(
-            row ->
-                new Correction(
-                    table,
-                    row.sensor(),
-                    List.of(
-                        new TimeRange(TimeRange.TIME_MIN_MICROS, row.period().fromMicros()),
-                        new TimeRange(row.period().toMicros(), TimeRange.TIME_END_MICROS))));
+        .map(row ->
+            new Correction(
+                table,
+                row.sensor(),
+                List.of(
+                    new TimeRange(TimeRange.TIME_MIN_MICROS, row.period().fromMicros()),
+                    new TimeRange(row.period().toMicros(), TimeRange.TIME_END_MICROS))));
   }
 
   /** Returns the commit; 0 if no value moves. */
@@ -148,10 +146,8 @@ record RestoredValues(SensorStore store, ValueCorrector corrector, Supplier<Stri
     return later.stream()
         .filter(one -> one.stored().getPutId().isEmpty() || one.stored().getSources().isEmpty())
         .map(RecordedTable.Made::change)
-        .filter(
-            one ->
-                one.station().equals(change.station())
-                    && one.sensor().hasHeadingOf(change.sensor()))
+        .filter(one ->
+            one.station().equals(change.station()) && one.sensor().hasHeadingOf(change.sensor()))
         .map(FieldChanges.Change::period)
         .toList();
   }

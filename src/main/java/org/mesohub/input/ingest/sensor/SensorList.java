@@ -98,9 +98,8 @@ record SensorList(
               .toList()) {
         List<Row> timed =
             periods.stream()
-                .map(
-                    row ->
-                        new Row(table, row.owner, row.sensor.withTableSeconds(seconds), row.period))
+                .map(row ->
+                    new Row(table, row.owner, row.sensor.withTableSeconds(seconds), row.period))
                 .toList();
         Predicate<Row> hasValues =
             row -> row.sensor.column() != null && stored.containsKey(row.sensor.column());
@@ -186,18 +185,15 @@ record SensorList(
   Stream<SensorInfo> infos() {
     List<Row> rows = rows();
     return rows.stream()
-        .map(
-            row ->
-                row.period.toMicros() < TimeRange.TIME_END_MICROS
-                        && rows.stream()
-                            .anyMatch(
-                                later ->
-                                    later.period.fromMicros() >= row.period.toMicros()
-                                        && later.sensor.hasHeadingOf(row.sensor)
-                                        && Objects.equals(
-                                            later.sensor.column(), row.sensor.column()))
-                    ? info(row).toBuilder().clearValues().clearLatest().build()
-                    : info(row));
+        .map(row ->
+            row.period.toMicros() < TimeRange.TIME_END_MICROS
+                    && rows.stream()
+                        .anyMatch(later ->
+                            later.period.fromMicros() >= row.period.toMicros()
+                                && later.sensor.hasHeadingOf(row.sensor)
+                                && Objects.equals(later.sensor.column(), row.sensor.column()))
+                ? info(row).toBuilder().clearValues().clearLatest().build()
+                : info(row));
   }
 
   SensorInfo info(Row row) {

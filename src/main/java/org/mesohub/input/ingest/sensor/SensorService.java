@@ -189,14 +189,13 @@ public final class SensorService implements Sensors {
       if (collision != null) {
         response.addWarnings("the stored values cannot move: " + collision);
       }
-      plan.corrections.forEach(
-          one ->
-              response.addSensors(
-                  list
-                      .info(new SensorList.Row(one.table(), list.station(), one.next(), period))
-                      .toBuilder()
-                      .clearValues()
-                      .clearLatest()));
+      plan.corrections.forEach(one ->
+          response.addSensors(
+              list
+                  .info(new SensorList.Row(one.table(), list.station(), one.next(), period))
+                  .toBuilder()
+                  .clearValues()
+                  .clearLatest()));
       return response.addAllWarnings(new LinkedHashSet<>(plan.warnings)).build();
     } catch (ArithmeticException e) {
       throw ApiException.invalid(e.getMessage() + "; nothing was changed: choose another factor");
@@ -245,31 +244,28 @@ public final class SensorService implements Sensors {
         .filter(one -> !putId.isEmpty() || !isRecorded(one, job))
         .collect(Collectors.groupingBy(one -> one.table().id()))
         .values()
-        .forEach(
-            own ->
-                action.accept(
-                    own.get(0).table(),
-                    new SensorStore.Said(
-                        job.station(),
-                        own.stream().map(Correction::next).toList(),
-                        job.period(),
-                        made,
-                        putId,
-                        job.sources(),
-                        storesMeanings.getAsBoolean())));
+        .forEach(own ->
+            action.accept(
+                own.get(0).table(),
+                new SensorStore.Said(
+                    job.station(),
+                    own.stream().map(Correction::next).toList(),
+                    job.period(),
+                    made,
+                    putId,
+                    job.sources(),
+                    storesMeanings.getAsBoolean())));
   }
 
   /** Whether the last change of a heading says the same. */
   private static boolean isRecorded(Correction correction, ValueCorrector.Job job) {
     return correction.table().made().stream()
         .map(RecordedTable.Made::change)
-        .filter(
-            one ->
-                one.station().equals(job.station()) && one.sensor().hasHeadingOf(correction.next()))
+        .filter(one ->
+            one.station().equals(job.station()) && one.sensor().hasHeadingOf(correction.next()))
         .reduce((earlier, later) -> later)
-        .filter(
-            last ->
-                last.period().equals(job.period()) && last.sensor().agreesWith(correction.next()))
+        .filter(last ->
+            last.period().equals(job.period()) && last.sensor().agreesWith(correction.next()))
         .isPresent();
   }
 
@@ -334,17 +330,15 @@ public final class SensorService implements Sensors {
     Set<String> redone = new TreeSet<>();
     store
         .corrections()
-        .forEach(
-            (putId, wasUndone) ->
-                commits(putId)
-                    .filter(record -> isUndone(record, putId) != wasUndone)
-                    .forEach(
-                        record -> {
-                          new EditReverts(writer)
-                              .follow(record.getCommit(), !wasUndone, request.principal());
-                          store.setUndone(putId, !wasUndone);
-                          (wasUndone ? redone : undone).add(putId);
-                        }));
+        .forEach((putId, wasUndone) ->
+            commits(putId)
+                .filter(record -> isUndone(record, putId) != wasUndone)
+                .forEach(record -> {
+                  new EditReverts(writer)
+                      .follow(record.getCommit(), !wasUndone, request.principal());
+                  store.setUndone(putId, !wasUndone);
+                  (wasUndone ? redone : undone).add(putId);
+                }));
     if (done.commit() == 0) {
       return;
     }
@@ -358,10 +352,9 @@ public final class SensorService implements Sensors {
         .retention()
         .journal()
         .all()
-        .filter(
-            record ->
-                record.getKind() == CommitRecord.Kind.REPLACE
-                    && record.getSource().equals(RestoredValues.source(request.commit())))
+        .filter(record ->
+            record.getKind() == CommitRecord.Kind.REPLACE
+                && record.getSource().equals(RestoredValues.source(request.commit())))
         .forEach(record -> commits.add(revert.applyAsLong(record.getCommit())));
     var values = new RestoredValues(store, corrector, putIds);
     undone.forEach(putId -> values.takeBack(putId, done.commit(), request.principal()));
@@ -379,12 +372,9 @@ public final class SensorService implements Sensors {
   private boolean isUndone(CommitRecord record, String putId) {
     return record.getPutsList().stream()
         .filter(put -> put.getId().equals(putId))
-        .anyMatch(
-            put ->
-                writer.catalogue().state().retention().reversals().active().stream()
-                    .anyMatch(
-                        one ->
-                            Reversals.undoes(
-                                one, record.getCommit(), Journal.source(record, put), putId)));
+        .anyMatch(put ->
+            writer.catalogue().state().retention().reversals().active().stream()
+                .anyMatch(one ->
+                    Reversals.undoes(one, record.getCommit(), Journal.source(record, put), putId)));
   }
 }

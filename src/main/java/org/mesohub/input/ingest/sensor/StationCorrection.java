@@ -228,10 +228,8 @@ final class StationCorrection {
     Column to = Objects.requireNonNull(next.withTableSeconds(record.tableSeconds()).column());
     List<FieldMeaning> meanings =
         stored.stream()
-            .map(
-                one ->
-                    new FieldMeaning(
-                        to, one.heading(), one.unitCell(), one.factor(), one.isCurated()))
+            .map(one ->
+                new FieldMeaning(to, one.heading(), one.unitCell(), one.factor(), one.isCurated()))
             .toList();
     return new Move(column, to, next.heading(), BigDecimal.ONE, BigDecimal.ONE, meanings);
   }
@@ -286,9 +284,8 @@ final class StationCorrection {
     boolean isCertain =
         !origin.meanings().equals(Meanings.LOST)
             && ofBareValues.stream()
-                .noneMatch(
-                    one ->
-                        column.equals(one.column()) && one.scale().compareTo(record.scale()) != 0)
+                .noneMatch(one ->
+                    column.equals(one.column()) && one.scale().compareTo(record.scale()) != 0)
             && !table.hadOwnFactor(station, record.heading(), origin.source())
             && !table.joinsDifferentRecords(station);
     return new FieldMeaning(

@@ -112,10 +112,9 @@ public record ValueCorrector(
     return attempts
         .apply(CONCURRENT_ATTEMPTS)
         .or(() -> committer.exclusively(() -> attempts.apply(Optimistic.ATTEMPTS_MAX)).join())
-        .orElseThrow(
-            () ->
-                ApiException.overloaded(
-                    "repeated write conflicts with other commits; nothing was changed, try again"));
+        .orElseThrow(() ->
+            ApiException.overloaded(
+                "repeated write conflicts with other commits; nothing was changed, try again"));
   }
 
   /** Null on a write conflict. */
@@ -201,9 +200,8 @@ public record ValueCorrector(
             .setRules(rules.count)
             .addAllWarnings(rules.warnings);
     move.moved.values().forEach(one -> response.addMoves(one.summary));
-    move.doubts.forEach(
-        (cause, count) ->
-            response.addWarnings("%d of the stored values %s".formatted(count, cause)));
+    move.doubts.forEach((cause, count) ->
+        response.addWarnings("%d of the stored values %s".formatted(count, cause)));
     return new Result(response.build(), move.collision, basis.commit());
   }
 

@@ -217,11 +217,10 @@ final class ValueMove {
 
   private static Set<Column> leaving(ShownCells shown, int key, List<Cell> cells) {
     return cells.stream()
-        .flatMap(
-            cell ->
-                hasCopy(shown, key, cell)
-                    ? Stream.of(cell.move.from(), cell.twin)
-                    : Stream.of(cell.move.from()))
+        .flatMap(cell ->
+            hasCopy(shown, key, cell)
+                ? Stream.of(cell.move.from(), cell.twin)
+                : Stream.of(cell.move.from()))
         .collect(Collectors.toSet());
   }
 

@@ -101,11 +101,10 @@ public final class PutAnswers {
                     : FieldChanges.NONE;
               }
             })
-        .withWriters(
-            network ->
-                store.permits(scope, network) && !options.dryRun()
-                    ? all.writers().apply(network)
-                    : new ColumnWriters());
+        .withWriters(network ->
+            store.permits(scope, network) && !options.dryRun()
+                ? all.writers().apply(network)
+                : new ColumnWriters());
   }
 
   private String lines(String network, List<String> headings) {
@@ -158,13 +157,12 @@ public final class PutAnswers {
     }
     List<RecordedTable> others =
         records.tables(key.network()).stream()
-            .filter(
-                one ->
-                    !one.isField()
-                        && (answer == null || !one.id().equals(answer.getId()))
-                        && (table == null
-                            || !one.id().equals(table.id())
-                            || one.answer().getLinesCount() > 0))
+            .filter(one ->
+                !one.isField()
+                    && (answer == null || !one.id().equals(answer.getId()))
+                    && (table == null
+                        || !one.id().equals(table.id())
+                        || one.answer().getLinesCount() > 0))
             .toList();
     Set<String> reviewed =
         Stream.concat(
@@ -250,11 +248,10 @@ public final class PutAnswers {
   boolean isCorrected(EarlierReading put) {
     // Put ids ascend with time.
     return recalls.values().stream()
-        .anyMatch(
-            recall ->
-                store.records().continued(recall.key()).stream()
-                    .flatMap(table -> table.corrections(recall.stations()))
-                    .anyMatch(id -> id.compareTo(put.putId()) > 0));
+        .anyMatch(recall ->
+            store.records().continued(recall.key()).stream()
+                .flatMap(table -> table.corrections(recall.stations()))
+                .anyMatch(id -> id.compareTo(put.putId()) > 0));
   }
 
   /** Whether {@link #finish} has anything to do. */
@@ -417,10 +414,9 @@ public final class PutAnswers {
   /** What an earlier put has accepted for a table, so that this one had no proposal to accept. */
   private String acceptedEarlier(Table table) {
     return collector.sensors().stream()
-        .filter(
-            read ->
-                options.answering().mode() == Answers.Mode.ACCEPT
-                    && read.table().headings().equals(table.headings))
+        .filter(read ->
+            options.answering().mode() == Answers.Mode.ACCEPT
+                && read.table().headings().equals(table.headings))
         .limit(1)
         .flatMap(read -> read.recalled().stream())
         .filter(one -> one.basis() == SensorRecord.Basis.ASSUMED)

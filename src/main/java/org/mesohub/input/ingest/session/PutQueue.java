@@ -134,12 +134,11 @@ public final class PutQueue implements AutoCloseable {
       return;
     }
     // Asynchronous, because a chain of thousands of rejections would overflow the stack.
-    earlier.whenCompleteAsync(
-        (outcome, failure) -> {
-          if (!replay(info, rows, done)) {
-            prepare(info, rows, 0, done);
-          }
-        });
+    earlier.whenCompleteAsync((outcome, failure) -> {
+      if (!replay(info, rows, done)) {
+        prepare(info, rows, 0, done);
+      }
+    });
   }
 
   /**
@@ -169,13 +168,12 @@ public final class PutQueue implements AutoCloseable {
               commit(info, rows, prepared, attempts, done);
               return done;
             })
-        .whenComplete(
-            (queued, failure) -> {
-              if (failure != null) {
-                rows.close();
-                done.completeExceptionally(failure);
-              }
-            });
+        .whenComplete((queued, failure) -> {
+          if (failure != null) {
+            rows.close();
+            done.completeExceptionally(failure);
+          }
+        });
   }
 
   private static int attemptsMax(PutRows rows) {
@@ -191,19 +189,18 @@ public final class PutQueue implements AutoCloseable {
       int attempts,
       CompletableFuture<PutOutcome> done) {
     CompletableFuture<PutOutcome> committed = committer.put(info, rows.borrow(), prepared);
-    committed.whenComplete(
-        (outcome, failure) -> {
-          if (failure instanceof WriteConflictException) {
-            prepare(info, rows, attempts + 1, done);
-            return;
-          }
-          rows.close();
-          if (failure == null) {
-            done.complete(outcome);
-          } else {
-            done.completeExceptionally(failure);
-          }
-        });
+    committed.whenComplete((outcome, failure) -> {
+      if (failure instanceof WriteConflictException) {
+        prepare(info, rows, attempts + 1, done);
+        return;
+      }
+      rows.close();
+      if (failure == null) {
+        done.complete(outcome);
+      } else {
+        done.completeExceptionally(failure);
+      }
+    });
   }
 
   /** Lets running preparations finish; a closed committer rejects their results. */

@@ -54,13 +54,12 @@ record PutRecording(
     }
     List<SensorRecord> sensors =
         table.sensors().stream()
-            .map(
-                one ->
-                    one.basis() == Basis.ANSWERED
-                            && !taken.isEmpty()
-                            && AnswerLines.settles(taken, one.heading(), headings)
-                        ? one.withBasis(Basis.ASSUMED, one.isProvisional())
-                        : one)
+            .map(one ->
+                one.basis() == Basis.ANSWERED
+                        && !taken.isEmpty()
+                        && AnswerLines.settles(taken, one.heading(), headings)
+                    ? one.withBasis(Basis.ASSUMED, one.isProvisional())
+                    : one)
             .toList();
     if (!table.table().profile().isEmpty()) {
       // A profile defines its columns, and only the sender can tell its tables' stations apart.
@@ -109,18 +108,13 @@ record PutRecording(
   /** A put never replaces what a curator has said. */
   private List<Notice> overruled(List<SensorRecord> read) {
     return read.stream()
-        .flatMap(
-            one ->
-                recall.sensors().stream()
-                    .filter(
-                        set ->
-                            set.basis() == Basis.SET
-                                && set.hasHeadingOf(one)
-                                && !set.agreesWith(one))
-                    .map(
-                        set ->
-                            PutCode.CORRECTION_STAYS.of(
-                                one.heading(), ColumnText.everyday(one), ColumnText.everyday(set))))
+        .flatMap(one ->
+            recall.sensors().stream()
+                .filter(set ->
+                    set.basis() == Basis.SET && set.hasHeadingOf(one) && !set.agreesWith(one))
+                .map(set ->
+                    PutCode.CORRECTION_STAYS.of(
+                        one.heading(), ColumnText.everyday(one), ColumnText.everyday(set))))
         .toList();
   }
 

@@ -84,11 +84,10 @@ final class RecordChoice {
         text -> (isListed && table.hasHeadings(key.headings())) || !AnswerLines.isPositional(text);
     List<SensorRecord> settled =
         table.sensors(isListed ? stations : List.of()).stream()
-            .filter(
-                one ->
-                    one.basis().decides()
-                        && (isListed || one.basis() != SensorRecord.Basis.DETECTED)
-                        && fits.test(one.heading()))
+            .filter(one ->
+                one.basis().decides()
+                    && (isListed || one.basis() != SensorRecord.Basis.DETECTED)
+                    && fits.test(one.heading()))
             .toList();
     settings.putAll(table.settings(isListed ? stations : List.of()));
     settings.values().removeIf(fits.negate());
@@ -136,12 +135,11 @@ final class RecordChoice {
     }
     if (!isListed && sensors.size() > before) {
       AnswerLines.settings(String.join("\n", similar.getLinesList()))
-          .forEach(
-              (subject, line) -> {
-                if (!AnswerLines.isPositional(line)) {
-                  settings.putIfAbsent(subject, line);
-                }
-              });
+          .forEach((subject, line) -> {
+            if (!AnswerLines.isPositional(line)) {
+              settings.putIfAbsent(subject, line);
+            }
+          });
     }
     if (zone != null) {
       settings.putIfAbsent("zone", "zone : " + zone);

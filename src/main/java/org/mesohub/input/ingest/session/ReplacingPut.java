@@ -127,28 +127,22 @@ public record ReplacingPut(
   private CompletableFuture<Long> remove(PutInfo info, PutRows rows, Survey survey) {
     return CompletableFuture.completedFuture(survey)
         .thenApply(days -> attempt(CONCURRENT_ATTEMPTS, info, rows, survey))
-        .thenCompose(
-            result ->
-                result.isPresent()
-                    ? CompletableFuture.completedFuture(result)
-                    : committer.exclusively(
-                        () -> attempt(Optimistic.ATTEMPTS_MAX, info, rows, survey)))
-        .handle(
-            (commit, failure) -> {
-              if (failure == null && commit.isPresent()) {
-                return commit.get();
-              }
-              Throwable cause =
-                  failure instanceof CompletionException ? failure.getCause() : failure;
-              throw new ApiException(
-                  ApiException.Reason.INDETERMINATE,
-                  PutCode.REPLACEMENT_INCOMPLETE.of(
-                      info.options().source(),
-                      cause == null
-                          ? "repeated write conflicts"
-                          : String.valueOf(cause.getMessage())),
-                  cause);
-            });
+        .thenCompose(result ->
+            result.isPresent()
+                ? CompletableFuture.completedFuture(result)
+                : committer.exclusively(() -> attempt(Optimistic.ATTEMPTS_MAX, info, rows, survey)))
+        .handle((commit, failure) -> {
+          if (failure == null && commit.isPresent()) {
+            return commit.get();
+          }
+          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+          throw new ApiException(
+              ApiException.Reason.INDETERMINATE,
+              PutCode.REPLACEMENT_INCOMPLETE.of(
+                  info.options().source(),
+                  cause == null ? "repeated write conflicts" : String.valueOf(cause.getMessage())),
+              cause);
+        });
   }
 
   private Optional<Long> attempt(int attempts, PutInfo info, PutRows rows, Survey survey) {

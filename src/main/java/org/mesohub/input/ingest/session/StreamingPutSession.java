@@ -267,10 +267,9 @@ public final class StreamingPutSession implements PutSession {
   /** Runs a task on a parser thread, after the previous one and in the caller's fair share. */
   private <T> Future<T> schedule(Supplier<T> task) {
     Context context = context();
-    return running.compose(
-        ignored ->
-            Future.fromCompletionStage(
-                shared.parsers.submit(caller, yielding -> guard.run(yielding, task)), context));
+    return running.compose(ignored ->
+        Future.fromCompletionStage(
+            shared.parsers.submit(caller, yielding -> guard.run(yielding, task)), context));
   }
 
   @Override
@@ -278,12 +277,11 @@ public final class StreamingPutSession implements PutSession {
     return commit()
         .compose(this::warnOfEarlierColumns)
         .compose(this::remember)
-        .recover(
-            failure ->
-                refusal == null
-                    ? Future.failedFuture(failure)
-                    : Future.succeededFuture(
-                        new PutOutcome(0, 0, 0, 0, 0, 0, putId, "", false, 0, 0, List.of())))
+        .recover(failure ->
+            refusal == null
+                ? Future.failedFuture(failure)
+                : Future.succeededFuture(
+                    new PutOutcome(0, 0, 0, 0, 0, 0, putId, "", false, 0, 0, List.of())))
         .map(this::withQuestions);
   }
 
@@ -335,14 +333,13 @@ public final class StreamingPutSession implements PutSession {
         .onFailure(failure -> discard())
         .compose(
             prepared -> ticket == null ? commitAlone(prepared) : commitInSeries(ticket, prepared))
-        .onComplete(
-            outcome -> {
-              collector.end();
-              slot.release();
-              if (ticket != null) {
-                ticket.leave(outcome.succeeded());
-              }
-            });
+        .onComplete(outcome -> {
+          collector.end();
+          slot.release();
+          if (ticket != null) {
+            ticket.leave(outcome.succeeded());
+          }
+        });
   }
 
   private Future<PutOutcome> commitAlone(Prepared prepared) {
@@ -375,13 +372,12 @@ public final class StreamingPutSession implements PutSession {
 
   private Future<Prepared> prepareInline(List<Piece> remaining) {
     collector.disableSpilling();
-    return Futures.attempt(
-        () -> {
-          readToEnd(remaining);
-          return collector.mustLookUpIds()
-              ? schedule(this::collected)
-              : Future.succeededFuture(collected());
-        });
+    return Futures.attempt(() -> {
+      readToEnd(remaining);
+      return collector.mustLookUpIds()
+          ? schedule(this::collected)
+          : Future.succeededFuture(collected());
+    });
   }
 
   private Future<PutOutcome> commitLocally(Prepared prepared) {
@@ -408,11 +404,10 @@ public final class StreamingPutSession implements PutSession {
   private Future<PutOutcome> commitOrOverflow(Prepared prepared) {
     PutRows rows = prepared.rows;
     return commitLocally(new Prepared(prepared.info, rows.borrow(), null))
-        .recover(
-            failure ->
-                OverflowPut.isShortage(failure) && rows.rows() > 0
-                    ? shared.overflow.redirect(prepared.info, rows, failure)
-                    : Future.failedFuture(failure))
+        .recover(failure ->
+            OverflowPut.isShortage(failure) && rows.rows() > 0
+                ? shared.overflow.redirect(prepared.info, rows, failure)
+                : Future.failedFuture(failure))
         .onComplete(done -> close(rows));
   }
 
@@ -437,11 +432,10 @@ public final class StreamingPutSession implements PutSession {
         ticket.leave(false);
       }
       buffered = new ArrayList<>();
-      running.onComplete(
-          ignored -> {
-            discard();
-            slot.release();
-          });
+      running.onComplete(ignored -> {
+        discard();
+        slot.release();
+      });
     }
   }
 

@@ -93,9 +93,8 @@ record TableRecall(
     Stream<String> answered =
         others.stream()
             .filter(other -> other.answer().getLinesCount() > 0)
-            .map(
-                other ->
-                    AnswerLines.transferred(other.answer(), heading, reference, key.headings()))
+            .map(other ->
+                AnswerLines.transferred(other.answer(), heading, reference, key.headings()))
             .filter(lines -> !lines.isEmpty());
     Stream<SensorRecord> recorded =
         !isOpen
@@ -106,11 +105,8 @@ record TableRecall(
     return Stream.concat(
             answered,
             recorded
-                .filter(
-                    one ->
-                        one.heading().equalsIgnoreCase(heading)
-                            && hasUnitCell(one)
-                            && !one.isName())
+                .filter(one ->
+                    one.heading().equalsIgnoreCase(heading) && hasUnitCell(one) && !one.isName())
                 .map(one -> Target.lines(one, reference)))
         .distinct()
         .toList();
@@ -121,11 +117,10 @@ record TableRecall(
     return new CuratedReading(
             key, other, other.sensors(stations), new FieldChanges(List.of(), other.current()))
         .sensors().stream()
-            .filter(
-                one ->
-                    one.basis().compareTo(SensorRecord.Basis.ASSUMED) >= 0
-                        && one.untimed() != null
-                        && !AnswerLines.isPositional(one.heading()));
+            .filter(one ->
+                one.basis().compareTo(SensorRecord.Basis.ASSUMED) >= 0
+                    && one.untimed() != null
+                    && !AnswerLines.isPositional(one.heading()));
   }
 
   private boolean hasUnitCell(SensorRecord sensor) {

@@ -162,11 +162,10 @@ public record EditReverts(EditWriter writer) {
     }
     return state.edits().batches().stream()
         .filter(batch -> ids.contains(batch.stamp().batch()) && !batch.stamp().isOfList())
-        .allMatch(
-            batch ->
-                batch.pages().isEmpty()
-                    && batch.inline().stream()
-                        .allMatch(edit -> edit.change() instanceof Change.Withdraw));
+        .allMatch(batch ->
+            batch.pages().isEmpty()
+                && batch.inline().stream()
+                    .allMatch(edit -> edit.change() instanceof Change.Withdraw));
   }
 
   /** Maps each reverted batch's commit to the commit of the withdrawal in force. */

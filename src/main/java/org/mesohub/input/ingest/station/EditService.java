@@ -76,11 +76,10 @@ public record EditService(
     }
     List<Edit> edits =
         request.edits().stream()
-            .map(
-                edit ->
-                    edit.of(
-                        new StationKey(
-                            networks.network(edit.station().network()), edit.station().station())))
+            .map(edit ->
+                edit.of(
+                    new StationKey(
+                        networks.network(edit.station().network()), edit.station().station())))
             .toList();
     var named = new Request(edits, request.dryRun(), request.principal(), request.networks());
     return ApiErrors.translated(
@@ -89,12 +88,11 @@ public record EditService(
                 () -> {
                   writer.catalogue().confirmed();
                   return reranked(
-                      writer.retrying(
-                          state -> {
-                            var stored = new StoredVersions(engine, state);
-                            return new Editor(writer, stored, earlierRenames.apply(stored), named)
-                                .run();
-                          }),
+                      writer.retrying(state -> {
+                        var stored = new StoredVersions(engine, state);
+                        return new Editor(writer, stored, earlierRenames.apply(stored), named)
+                            .run();
+                      }),
                       request.principal());
                 },
                 changes),
@@ -140,9 +138,8 @@ public record EditService(
                   : Map.of();
           return (filter.withdrawn() ? ledger.all() : ledger.inForce())
               .stream()
-                  .filter(
-                      edit ->
-                          filter.kinds().isEmpty() || filter.kinds().contains(edit.change().kind()))
+                  .filter(edit ->
+                      filter.kinds().isEmpty() || filter.kinds().contains(edit.change().kind()))
                   // Late rows under a former id may extend a rule beyond the period that is shown.
                   .filter(edit -> edit.overlaps(filter.selection().range()))
                   .flatMap(edit -> ledger.renames().byStation(edit).stream())
@@ -202,11 +199,9 @@ public record EditService(
             && (selection.networks().isEmpty() || selection.networks().contains(key.network()))
             && (named.isEmpty()
                 || renames.idsOf(key).stream()
-                    .anyMatch(
-                        id ->
-                            named.contains(new StationSelector("", id.station()))
-                                || named.contains(
-                                    new StationSelector(id.network(), id.station()))));
+                    .anyMatch(id ->
+                        named.contains(new StationSelector("", id.station()))
+                            || named.contains(new StationSelector(id.network(), id.station()))));
   }
 
   private <T> Future<T> read(Filter filter, BiFunction<CatalogueState, Long, T> read) {

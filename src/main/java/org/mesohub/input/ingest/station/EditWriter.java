@@ -81,10 +81,9 @@ public record EditWriter(
                 return attempt.apply(pinned.state());
               }
             })
-        .orElseThrow(
-            () ->
-                ApiException.overloaded(
-                    "repeated write conflicts with other changes of stations; nothing was stored, try again"));
+        .orElseThrow(() ->
+            ApiException.overloaded(
+                "repeated write conflicts with other changes of stations; nothing was stored, try again"));
   }
 
   public DescribedStations described(CatalogueState state) {
@@ -160,16 +159,14 @@ public record EditWriter(
     if (command.getNetworksCount() == 0) { // the catalogue records those of rows
       withNetworks(record, edits.stream().map(edit -> edit.station().network()).toList());
     }
-    return propose(
-        upload -> {
-          var delta = EditsDelta.newBuilder().setBasis(state.edits().commit());
-          batches.forEach((stamp, own) -> delta.addBatches(stored(stamp, own, upload).toProto()));
-          shortened.forEach(
-              (stamp, own) -> delta.addShortened(stored(stamp, own, upload).toProto()));
-          return Entry.newBuilder()
-              .setCommitEdits(command.setCondemnEpoch(state.condemnEpoch()).setEdits(delta))
-              .setRecord(record);
-        });
+    return propose(upload -> {
+      var delta = EditsDelta.newBuilder().setBasis(state.edits().commit());
+      batches.forEach((stamp, own) -> delta.addBatches(stored(stamp, own, upload).toProto()));
+      shortened.forEach((stamp, own) -> delta.addShortened(stored(stamp, own, upload).toProto()));
+      return Entry.newBuilder()
+          .setCommitEdits(command.setCondemnEpoch(state.condemnEpoch()).setEdits(delta))
+          .setRecord(record);
+    });
   }
 
   public static CommitRecord.Builder withNetworks(

@@ -96,12 +96,11 @@ final class Editor {
     // A withdrawal also reaches the copies of partners, which get no private note.
     Stream<Edit> withdrawals =
         remarked.stream()
-            .map(
-                old ->
-                    Edit.withdrawal(
-                        old.station().network(),
-                        old.id(),
-                        old.isPublic() ? Ledger.MADE_PRIVATE : "made public"));
+            .map(old ->
+                Edit.withdrawal(
+                    old.station().network(),
+                    old.id(),
+                    old.isPublic() ? Ledger.MADE_PRIVATE : "made public"));
     List<Edit> batch =
         EditWriter.batch(
             Stream.concat(added.stream(), withdrawals).toList(), request.principal(), "");
@@ -144,13 +143,12 @@ final class Editor {
    */
   private void dropEntriesWithoutEffect() {
     var same = new HashSet<StationKey>();
-    histories.forEach(
-        (station, after) -> {
-          ListDiff.requireWithinLimit(station, after.details());
-          if (after.build().equals(writer.described(state).history(station))) {
-            same.add(station);
-          }
-        });
+    histories.forEach((station, after) -> {
+      ListDiff.requireWithinLimit(station, after.details());
+      if (after.build().equals(writer.described(state).history(station))) {
+        same.add(station);
+      }
+    });
     for (Edit edit : added) {
       // Removals and renames change something that a history does not show.
       if (edit.change() instanceof Change.Remove || edit.change() instanceof Change.Rename) {
@@ -178,11 +176,10 @@ final class Editor {
     Change first = (added.isEmpty() ? amended : added).iterator().next().change();
     List<String> targets =
         added.stream()
-            .flatMap(
-                edit ->
-                    edit.change() instanceof Change.Withdraw one
-                        ? Stream.of(one.target())
-                        : Stream.empty())
+            .flatMap(edit ->
+                edit.change() instanceof Change.Withdraw one
+                    ? Stream.of(one.target())
+                    : Stream.empty())
             .distinct()
             .toList();
     long stored =
@@ -365,11 +362,8 @@ final class Editor {
     var others =
         new ArrayList<>(
             state.edits().rules().select(edit.period(), List.of(station), Set.of()).edits());
-    others.removeIf(
-        other ->
-            withdrawn.contains(other)
-                || remarked.contains(other)
-                || !other.overlaps(edit.period()));
+    others.removeIf(other ->
+        withdrawn.contains(other) || remarked.contains(other) || !other.overlaps(edit.period()));
     int committed = others.size();
     addedRules.getOrDefault(edit.station(), List.of()).stream()
         .filter(other -> other.overlaps(edit.period()))

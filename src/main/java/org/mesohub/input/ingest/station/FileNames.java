@@ -42,44 +42,42 @@ public record FileNames(EditWriter writer) {
 
   /** Returns the number of stations that it has named. */
   public int store(Map<StationKey, String> names, String putId, String principal) {
-    return writer.retrying(
-        state -> {
-          DescribedStations described = writer.described(state);
-          List<Edit> edits = new ArrayList<>();
-          new TreeMap<>(names)
-              .forEach(
-                  (id, name) -> {
-                    StationKey station = state.edits().ledger().renames().current(id);
-                    if (described.history(station).periods().stream()
-                        .allMatch(period -> period.description().get(Field.NAME).isEmpty())) {
-                      edits.add(
-                          new Edit(
-                              station,
-                              TimeRange.ALL,
-                              Change.Describe.listed(
-                                  Description.from(field -> field == Field.NAME ? name : "")),
-                              ""));
-                    }
-                  });
-          if (edits.isEmpty()) {
-            return 0;
-          }
-          var record =
-              CommitRecord.newBuilder()
-                  .setKind(CommitRecord.Kind.STATIONS)
-                  .setPrincipal(principal)
-                  .setSource(SOURCE + putId)
-                  .addPuts(RecordedPut.newBuilder().setStored(edits.size()));
-          return writer.commit(
-                      state,
-                      EditWriter.batch(edits, principal, SOURCE + putId),
-                      Map.of(),
-                      CommitRows.newBuilder(),
-                      record)
-                  == null
-              ? null
-              : edits.size();
-        });
+    return writer.retrying(state -> {
+      DescribedStations described = writer.described(state);
+      List<Edit> edits = new ArrayList<>();
+      new TreeMap<>(names)
+          .forEach((id, name) -> {
+            StationKey station = state.edits().ledger().renames().current(id);
+            if (described.history(station).periods().stream()
+                .allMatch(period -> period.description().get(Field.NAME).isEmpty())) {
+              edits.add(
+                  new Edit(
+                      station,
+                      TimeRange.ALL,
+                      Change.Describe.listed(
+                          Description.from(field -> field == Field.NAME ? name : "")),
+                      ""));
+            }
+          });
+      if (edits.isEmpty()) {
+        return 0;
+      }
+      var record =
+          CommitRecord.newBuilder()
+              .setKind(CommitRecord.Kind.STATIONS)
+              .setPrincipal(principal)
+              .setSource(SOURCE + putId)
+              .addPuts(RecordedPut.newBuilder().setStored(edits.size()));
+      return writer.commit(
+                  state,
+                  EditWriter.batch(edits, principal, SOURCE + putId),
+                  Map.of(),
+                  CommitRows.newBuilder(),
+                  record)
+              == null
+          ? null
+          : edits.size();
+    });
   }
 
   /**
@@ -129,16 +127,15 @@ public record FileNames(EditWriter writer) {
         .journal()
         .all()
         .filter(commits)
-        .forEach(
-            record -> {
-              for (RecordedPut put : record.getPutsList()) {
-                String source = Journal.source(record, put);
-                if (Reversals.undoes(reversal, record.getCommit(), source, put.getId())) {
-                  sources.add(SOURCE + put.getId());
-                  sources.add(ZONES_SOURCE + source + ".csv");
-                }
-              }
-            });
+        .forEach(record -> {
+          for (RecordedPut put : record.getPutsList()) {
+            String source = Journal.source(record, put);
+            if (Reversals.undoes(reversal, record.getCommit(), source, put.getId())) {
+              sources.add(SOURCE + put.getId());
+              sources.add(ZONES_SOURCE + source + ".csv");
+            }
+          }
+        });
     return sources;
   }
 
@@ -162,13 +159,12 @@ public record FileNames(EditWriter writer) {
   }
 
   private List<StationKey> stations(Stamp batch) {
-    return writer.retrying(
-        state ->
-            writer.ledger(state, batch::equals).all().stream()
-                .filter(edit -> edit.stamp().equals(batch))
-                .map(Edit::station)
-                .distinct()
-                .toList());
+    return writer.retrying(state ->
+        writer.ledger(state, batch::equals).all().stream()
+            .filter(edit -> edit.stamp().equals(batch))
+            .map(Edit::station)
+            .distinct()
+            .toList());
   }
 
   private boolean hasRows(List<StationKey> stations, QueryEngine engine) {

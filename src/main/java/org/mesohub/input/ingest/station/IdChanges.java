@@ -38,11 +38,9 @@ final class IdChanges {
     this.changed =
         all.stream()
             .filter(edit -> edit.change() instanceof Change.Identity)
-            .filter(
-                edit ->
-                    edit.stamp().timeMicros() == timeMicros
-                        || (before.withdrawalOf(edit) == null)
-                            != (after.withdrawalOf(edit) == null))
+            .filter(edit ->
+                edit.stamp().timeMicros() == timeMicros
+                    || (before.withdrawalOf(edit) == null) != (after.withdrawalOf(edit) == null))
             .toList();
   }
 

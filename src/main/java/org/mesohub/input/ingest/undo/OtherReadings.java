@@ -54,9 +54,8 @@ public final class OtherReadings {
         Stream.concat(Stream.of(network), former.keySet().stream())
             .filter(name -> current.apply(name).equals(network))
             .distinct()
-            .flatMap(
-                name ->
-                    puts.getOrDefault(Fingerprint.nameHash(put, name), new ArrayDeque<>()).stream())
+            .flatMap(name ->
+                puts.getOrDefault(Fingerprint.nameHash(put, name), new ArrayDeque<>()).stream())
             .sorted(Comparator.comparingLong(EarlierReading::commit).reversed())
             .toList();
     List<EarlierReading> replacing =

@@ -118,10 +118,9 @@ final class RevertSurvey {
    * @return false if it is already reverted
    */
   boolean read(Collection<Day> days) {
-    toggled.forEach(
-        put ->
-            refuse.requireAllowed(
-                put.getStationsList().stream().map(RepeatedStation::getNetwork).toList()));
+    toggled.forEach(put ->
+        refuse.requireAllowed(
+            put.getStationsList().stream().map(RepeatedStation::getNetwork).toList()));
     refuse.requireAllowed(target.networks());
     for (Day day : days) {
       stored.forEachWithDeleted(day, target.networks(), batch -> add(day, batch));

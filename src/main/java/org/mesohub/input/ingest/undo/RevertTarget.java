@@ -69,9 +69,8 @@ record RevertTarget(
     long after = versions.commits().isEmpty() ? 0 : versions.commits().get(0) - 1;
     return stored.at().daysBetween(range.firstDay(), range.lastDay()).stream()
         .map(Map.Entry::getKey)
-        .filter(
-            day ->
-                !onlyPuts || stored.mayHaveWithDeleted(day, networks, after, versions::hasStored))
+        .filter(day ->
+            !onlyPuts || stored.mayHaveWithDeleted(day, networks, after, versions::hasStored))
         .toList();
   }
 }

@@ -95,12 +95,11 @@ public record Reverter(
     return Optimistic.retry(
             CONCURRENT_ATTEMPTS, number -> attempt(request, target, days, this::betweenPuts))
         .or(() -> committer.exclusively(onCommitter).join())
-        .orElseThrow(
-            () ->
-                new Refusals(request)
-                    .because(
-                        Reason.OVERLOADED,
-                        "repeated write conflicts with other commits; nothing was changed, try again"));
+        .orElseThrow(() ->
+            new Refusals(request)
+                .because(
+                    Reason.OVERLOADED,
+                    "repeated write conflicts with other commits; nothing was changed, try again"));
   }
 
   private void betweenPuts(Runnable step) {
@@ -175,12 +174,11 @@ public record Reverter(
    */
   private Applied propose(Entry.Builder entry, RevertSurvey survey, Executor exclusive) {
     var applied = new AtomicReference<>(Applied.getDefaultInstance());
-    exclusive.execute(
-        () -> {
-          if (!survey.missesRepeats(catalogue.state())) {
-            applied.set(catalogue.propose(entry));
-          }
-        });
+    exclusive.execute(() -> {
+      if (!survey.missesRepeats(catalogue.state())) {
+        applied.set(catalogue.propose(entry));
+      }
+    });
     return Objects.requireNonNull(applied.get());
   }
 

@@ -189,14 +189,13 @@ final class TargetResolver {
     var versions = new Retraction(List.of(record.getCommit()), "", 0, record.getTimeUs());
     List<Tombstone> rows = new ArrayList<>();
     Objects.requireNonNull(ranges.finish())
-        .forEach(
-            (range, stations) ->
-                rows.add(
-                    versions.within(
-                        range,
-                        stations.stream().map(StationKey::network).collect(Collectors.toSet()),
-                        KeyBounds.selectors(stations),
-                        state.timeMicros())));
+        .forEach((range, stations) ->
+            rows.add(
+                versions.within(
+                    range,
+                    stations.stream().map(StationKey::network).collect(Collectors.toSet()),
+                    KeyBounds.selectors(stations),
+                    state.timeMicros())));
     return new RevertTarget(versions, rows, commit.range(), Set.copyOf(networks), true, 0);
   }
 

@@ -99,13 +99,11 @@ public final class BackupFolder implements AutoCloseable {
   static Map<ChunkId, Long> parseList(String text) {
     Map<ChunkId, Long> sizes = new LinkedHashMap<>();
     text.lines()
-        .forEach(
-            line -> {
-              int space = line.indexOf(' ');
-              sizes.put(
-                  ChunkId.ofHex(line.substring(0, space)),
-                  Long.parseLong(line.substring(space + 1)));
-            });
+        .forEach(line -> {
+          int space = line.indexOf(' ');
+          sizes.put(
+              ChunkId.ofHex(line.substring(0, space)), Long.parseLong(line.substring(space + 1)));
+        });
     return sizes;
   }
 

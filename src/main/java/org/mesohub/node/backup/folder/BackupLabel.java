@@ -104,13 +104,12 @@ public record BackupLabel(
   public static Map<String, String> values(String text) {
     Map<String, String> values = new HashMap<>();
     text.lines()
-        .forEach(
-            line -> {
-              int colon = line.indexOf(": ");
-              if (colon > 0) {
-                values.put(line.substring(0, colon), line.substring(colon + 2));
-              }
-            });
+        .forEach(line -> {
+          int colon = line.indexOf(": ");
+          if (colon > 0) {
+            values.put(line.substring(0, colon), line.substring(colon + 2));
+          }
+        });
     return values;
   }
 

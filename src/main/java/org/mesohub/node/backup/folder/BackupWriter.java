@@ -41,18 +41,17 @@ public final class BackupWriter implements AutoCloseable {
   public void write(ChunkId id, byte[] bytes) {
     checkFailure();
     room.acquireUninterruptibly();
-    threads.execute(
-        () -> {
-          try {
-            folder.writeChunk(id, bytes);
-            sizes.put(id, (long) bytes.length);
-            written.accept(bytes.length);
-          } catch (IOException e) {
-            failure.compareAndSet(null, e);
-          } finally {
-            room.release();
-          }
-        });
+    threads.execute(() -> {
+      try {
+        folder.writeChunk(id, bytes);
+        sizes.put(id, (long) bytes.length);
+        written.accept(bytes.length);
+      } catch (IOException e) {
+        failure.compareAndSet(null, e);
+      } finally {
+        room.release();
+      }
+    });
   }
 
   /** Waits for all; gives what was written, in bytes by chunk. */

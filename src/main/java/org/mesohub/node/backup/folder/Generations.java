@@ -145,10 +145,9 @@ public final class Generations {
     return entries.stream()
         .filter(entry -> entry.number() == number)
         .findAny()
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "%s has no generation %d: choose one from 'mesohub restore %s --list'"
-                        .formatted(folder, number, folder)));
+        .orElseThrow(() ->
+            new UsageException(
+                "%s has no generation %d: choose one from 'mesohub restore %s --list'"
+                    .formatted(folder, number, folder)));
   }
 }

@@ -68,11 +68,10 @@ final class Inspection {
     try (OfflineStore store = openStore()) {
       FolderOwner owner =
           Ownership.of(config, found.completedOwner(config.nodeId()))
-              .orElseThrow(
-                  () ->
-                      new IllegalStateException(
-                          "neither %s nor the store names a cluster: check 'data', or set cluster.id"
-                              .formatted(data)));
+              .orElseThrow(() ->
+                  new IllegalStateException(
+                      "neither %s nor the store names a cluster: check 'data', or set cluster.id"
+                          .formatted(data)));
       boolean rewriteOwner = checkOwner(owner);
       RaftConfig log = RaftConfig.alone(owner.node(), owner.cluster(), data);
       LogSalvage salvage = LogSalvage.of(log.raftFolder(), log);
@@ -316,11 +315,10 @@ final class Inspection {
     }
     choice
         .rival()
-        .ifPresent(
-            rival ->
-                losses.add(
-                    "the log in %1$s, which has a different history from the store (%2$s); to use it instead, add --log %1$s"
-                        .formatted(log.raftFolder(), describe(rival.state()))));
+        .ifPresent(rival ->
+            losses.add(
+                "the log in %1$s, which has a different history from the store (%2$s); to use it instead, add --log %1$s"
+                    .formatted(log.raftFolder(), describe(rival.state()))));
     int stranded = salvage.entriesAfter(choice.image().history().lastIndex());
     if (stranded > 0 && choice.rival().isEmpty() && otherLog == null) {
       losses.add(
@@ -341,15 +339,14 @@ final class Inspection {
             ? "commit " + known
             : "commits %d to %d".formatted(state.commit() + 1, known);
     return mark.filter(last -> last.commit() == known)
-            .map(
-                last ->
-                    format(
-                        "%s, acknowledged between %s and %s (the node had %,d rows, and will have %,d)",
-                        commits,
-                        time(state.timeMicros()),
-                        time(last.timeMicros()),
-                        last.rows(),
-                        state.rows()))
+            .map(last ->
+                format(
+                    "%s, acknowledged between %s and %s (the node had %,d rows, and will have %,d)",
+                    commits,
+                    time(state.timeMicros()),
+                    time(last.timeMicros()),
+                    last.rows(),
+                    state.rows()))
             .orElse(commits + " and any later one")
         + "; put their files and repeat their deletions";
   }

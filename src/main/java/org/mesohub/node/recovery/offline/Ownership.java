@@ -35,12 +35,11 @@ final class Ownership {
         Optional.ofNullable(config.cluster().id())
             .filter(
                 id -> recorded.isEmpty() || !recorded.stream().allMatch(one -> one.mayBeNamed(id)))
-            .or(
-                () ->
-                    recorded.stream()
-                        .map(FolderOwner::cluster)
-                        .filter(id -> hasLog(raft, id))
-                        .findFirst())
+            .or(() ->
+                recorded.stream()
+                    .map(FolderOwner::cluster)
+                    .filter(id -> hasLog(raft, id))
+                    .findFirst())
             .or(() -> recorded.stream().map(FolderOwner::cluster).findFirst())
             .map(cluster -> new FolderOwner(cluster, config.nodeId()));
     if (owner.isEmpty()) {

@@ -41,12 +41,11 @@ record StoreFindings(
    * another cluster's database is still recognised.
    */
   Optional<FolderOwner> completedOwner(String configuredNode) {
-    return owner.map(
-        stored ->
-            new FolderOwner(
-                stored.cluster().equals(Identity.UNREADABLE) && checkpoint.isPresent()
-                    ? checkpoint.get().state().clusterId()
-                    : stored.cluster(),
-                stored.node().equals(Identity.UNREADABLE) ? configuredNode : stored.node()));
+    return owner.map(stored ->
+        new FolderOwner(
+            stored.cluster().equals(Identity.UNREADABLE) && checkpoint.isPresent()
+                ? checkpoint.get().state().clusterId()
+                : stored.cluster(),
+            stored.node().equals(Identity.UNREADABLE) ? configuredNode : stored.node()));
   }
 }

@@ -240,11 +240,8 @@ public final class DamageMonitor implements AutoCloseable {
     Set<ChunkId> suspected = Set.copyOf(suspects);
     var budget = new AtomicLong(first && scope.alone.getAsBoolean() ? START_READ_BYTES : 0);
     Result found =
-        compare(
-            one ->
-                suspected.contains(one.id())
-                    || isLost(one.id())
-                    || budget.getAndAdd(-one.bytes()) > 0);
+        compare(one ->
+            suspected.contains(one.id()) || isLost(one.id()) || budget.getAndAdd(-one.bytes()) > 0);
     restNanos = REST * (System.nanoTime() - begun);
     Set<ChunkId> candidates = found.byId.keySet();
     if (!before.byId.keySet().containsAll(candidates)) {

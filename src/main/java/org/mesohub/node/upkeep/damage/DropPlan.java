@@ -131,15 +131,14 @@ public final class DropPlan {
               ? covers(deleted, day.range(), entry.networks())
               : one.lost.stream()
                   .filter(chunk -> overlaps(chunk, day))
-                  .allMatch(
-                      chunk ->
-                          covers(
-                              deleted,
-                              new TimeRange(chunk.timeMinMicros(), chunk.timeMaxMicros() + 1)
-                                  .intersect(day.range()),
-                              chunk.networks().stream()
-                                  .filter(entry.networks()::contains)
-                                  .toList())))) {
+                  .allMatch(chunk ->
+                      covers(
+                          deleted,
+                          new TimeRange(chunk.timeMinMicros(), chunk.timeMaxMicros() + 1)
+                              .intersect(day.range()),
+                          chunk.networks().stream()
+                              .filter(entry.networks()::contains)
+                              .toList())))) {
         return false;
       }
     }
@@ -316,12 +315,11 @@ public final class DropPlan {
             .setKept(StoredObjects.indexed(root, all.values()));
     before
         .uploads()
-        .forEach(
-            (name, upload) -> {
-              if (isDamaged(upload.content())) {
-                command.addEndedUploads(StoredObjects.name(name));
-              }
-            });
+        .forEach((name, upload) -> {
+          if (isDamaged(upload.content())) {
+            command.addEndedUploads(StoredObjects.name(name));
+          }
+        });
     uploads = command.getEndedUploadsCount();
     add(DropDamaged.newBuilder().setObjects(command));
   }

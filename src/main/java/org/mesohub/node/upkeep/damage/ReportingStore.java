@@ -20,11 +20,10 @@ public record ReportingStore(ChunkStore store, DamageMonitor monitor)
   public Future<byte[]> get(ChunkId id) {
     return store
         .get(id)
-        .recover(
-            failure ->
-                failure instanceof StoreException lost && StoreException.isDamage(lost)
-                    ? explained(id, lost)
-                    : Future.failedFuture(failure));
+        .recover(failure ->
+            failure instanceof StoreException lost && StoreException.isDamage(lost)
+                ? explained(id, lost)
+                : Future.failedFuture(failure));
   }
 
   private Future<byte[]> explained(ChunkId id, StoreException failure) {
@@ -33,18 +32,17 @@ public record ReportingStore(ChunkStore store, DamageMonitor monitor)
       monitor.suspect(id);
       known = refreshed();
     }
-    return known.transform(
-        done -> {
-          String text = monitor.explain(id);
-          return Future.failedFuture(
-              new StoreException(
-                  failure.reason(),
-                  text != null
-                      ? text
-                      : failure.getMessage()
-                          + "; 'mesohub status' lists lost chunks by day, 'mesohub repair' repairs them",
-                  failure));
-        });
+    return known.transform(done -> {
+      String text = monitor.explain(id);
+      return Future.failedFuture(
+          new StoreException(
+              failure.reason(),
+              text != null
+                  ? text
+                  : failure.getMessage()
+                      + "; 'mesohub status' lists lost chunks by day, 'mesohub repair' repairs them",
+              failure));
+    });
   }
 
   /** Storing a lost chunk again repairs it. */

@@ -58,15 +58,14 @@ public final class ColumnProbe {
   private void take(Hits hits) {
     int rows = (int) Math.min(rowsLeft, hits.count());
     rowsLeft -= rows;
-    empty.removeIf(
-        column -> {
-          ColumnVector cells = hits.picked(column);
-          for (int row = 0; cells != null && row < rows; row++) {
-            if (cells.states()[row] != CellState.ABSENT) {
-              return true;
-            }
-          }
-          return false;
-        });
+    empty.removeIf(column -> {
+      ColumnVector cells = hits.picked(column);
+      for (int row = 0; cells != null && row < rows; row++) {
+        if (cells.states()[row] != CellState.ABSENT) {
+          return true;
+        }
+      }
+      return false;
+    });
   }
 }

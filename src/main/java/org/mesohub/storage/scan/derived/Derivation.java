@@ -101,14 +101,11 @@ public final class Derivation {
     this.inputCells = Channels.withPlainNames(header, inputs.stream().map(Input::column).toList());
     this.converts =
         inputCells.columns().stream()
-            .anyMatch(
-                input ->
-                    header.stream()
-                        .map(Column::unit)
-                        .anyMatch(
-                            unit ->
-                                !unit.equals(input.unit())
-                                    && Units.convertible(unit, input.unit())));
+            .anyMatch(input ->
+                header.stream()
+                    .map(Column::unit)
+                    .anyMatch(unit ->
+                        !unit.equals(input.unit()) && Units.convertible(unit, input.unit())));
     UnitChoice units = UnitChoice.parse(query.units());
     List<Column> single = derived.stream().map(one -> target(one, header, units)).toList();
     this.outputs = outputs(derived, single, header, inRowUnits);

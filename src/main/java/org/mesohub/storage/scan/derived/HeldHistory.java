@@ -78,18 +78,16 @@ final class HeldHistory {
 
   /** Takes the values of some days from a stored history, which {@link #agrees} at their start. */
   void take(HeldHistory stored, TimeRange days) {
-    stored.values.forEach(
-        (quantity, changes) -> {
-          NavigableMap<Long, String> own = values.get(quantity);
-          if (own != null) {
-            own.clear();
-            own.put(
-                days.fromMicros(), Objects.requireNonNull(stored.at(quantity, days.fromMicros())));
-            changes
-                .subMap(days.fromMicros(), false, days.toMicros(), true)
-                .forEach((midnight, value) -> put(quantity, midnight, value));
-          }
-        });
+    stored.values.forEach((quantity, changes) -> {
+      NavigableMap<Long, String> own = values.get(quantity);
+      if (own != null) {
+        own.clear();
+        own.put(days.fromMicros(), Objects.requireNonNull(stored.at(quantity, days.fromMicros())));
+        changes
+            .subMap(days.fromMicros(), false, days.toMicros(), true)
+            .forEach((midnight, value) -> put(quantity, midnight, value));
+      }
+    });
   }
 
   /** A column of times for each quantity; the texts are its name and then its values. */

@@ -240,11 +240,10 @@ public final class HeldValues {
     Stream<Cell> heldAt(long micros) {
       var coverage = flags.cover(key, new long[] {micros});
       return last.values().stream()
-          .map(
-              cell -> {
-                @Nullable Grade[] grades = coverage.grades(cell.column());
-                return grades != null && grades[0] == Grade.BAD ? cell.missing() : cell;
-              });
+          .map(cell -> {
+            @Nullable Grade[] grades = coverage.grades(cell.column());
+            return grades != null && grades[0] == Grade.BAD ? cell.missing() : cell;
+          });
     }
 
     /** Adds a row to a report, unless it is too late or repeats one of its quantities. */
@@ -262,10 +261,9 @@ public final class HeldValues {
       report
           .cells
           .values()
-          .removeIf(
-              old ->
-                  sent.stream()
-                      .anyMatch(cells -> quantity(cells.column()).equals(quantity(old.column()))));
+          .removeIf(old ->
+              sent.stream()
+                  .anyMatch(cells -> quantity(cells.column()).equals(quantity(old.column()))));
       for (ColumnVector cells : sent) {
         Column quantity = quantity(cells.column());
         Cell cell = Cell.of(batch, cells, row);
@@ -358,13 +356,12 @@ public final class HeldValues {
   public static Map<StationKey, Set<Column>> selected(
       Map<StationKey, Set<Column>> declared, Query query) {
     Map<StationKey, Set<Column>> held = new TreeMap<>();
-    declared.forEach(
-        (station, columns) -> {
-          Set<Column> read = ReportFilter.named(query, columns);
-          if (query.selection().covers(station) && !read.isEmpty()) {
-            held.put(station, read);
-          }
-        });
+    declared.forEach((station, columns) -> {
+      Set<Column> read = ReportFilter.named(query, columns);
+      if (query.selection().covers(station) && !read.isEmpty()) {
+        held.put(station, read);
+      }
+    });
     return held;
   }
 
@@ -438,13 +435,12 @@ public final class HeldValues {
   /** A copy for one read, with the values that hold so far. */
   public HeldValues copy() {
     var copy = new HeldValues(Map.of(), Rules.NONE);
-    stations.forEach(
-        (key, station) -> {
-          var same = new Station(key, station.quantities, station.flags);
-          same.last.putAll(station.last);
-          same.sentMicros.putAll(station.sentMicros);
-          copy.stations.put(key, same);
-        });
+    stations.forEach((key, station) -> {
+      var same = new Station(key, station.quantities, station.flags);
+      same.last.putAll(station.last);
+      same.sentMicros.putAll(station.sentMicros);
+      copy.stations.put(key, same);
+    });
     return copy;
   }
 
@@ -469,14 +465,13 @@ public final class HeldValues {
   /** By station, the columns that hold and have no value yet, without their units. */
   public Map<StationKey, Set<Column>> lacking() {
     var lacking = new TreeMap<StationKey, Set<Column>>();
-    stations.forEach(
-        (key, station) -> {
-          var quantities = new HashSet<>(station.quantities);
-          quantities.removeAll(station.last.keySet());
-          if (!quantities.isEmpty()) {
-            lacking.put(key, quantities);
-          }
-        });
+    stations.forEach((key, station) -> {
+      var quantities = new HashSet<>(station.quantities);
+      quantities.removeAll(station.last.keySet());
+      if (!quantities.isEmpty()) {
+        lacking.put(key, quantities);
+      }
+    });
     return lacking;
   }
 
@@ -484,35 +479,32 @@ public final class HeldValues {
   public Set<StationKey> emptied() {
     return stations.entrySet().stream()
         .filter(one -> !one.getValue().last.isEmpty())
-        .filter(
-            one ->
-                one.getValue().heldAt(one.getValue().earlierMicros).allMatch(cell -> cell.row < 0))
+        .filter(one ->
+            one.getValue().heldAt(one.getValue().earlierMicros).allMatch(cell -> cell.row < 0))
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
   }
 
   /** Takes the values that a search for the {@link #lacking} ones has found. */
   public void addAll(HeldValues found) {
-    found.stations.forEach(
-        (key, station) -> {
-          Station own = Objects.requireNonNull(stations.get(key));
-          own.last.putAll(station.last);
-          own.sentMicros.putAll(station.sentMicros);
-          own.earlierMicros = Math.max(own.earlierMicros, station.earlierMicros);
-        });
+    found.stations.forEach((key, station) -> {
+      Station own = Objects.requireNonNull(stations.get(key));
+      own.last.putAll(station.last);
+      own.sentMicros.putAll(station.sentMicros);
+      own.earlierMicros = Math.max(own.earlierMicros, station.earlierMicros);
+    });
   }
 
   /** A text that changes with the values that hold. */
   public String state() {
     return stations.entrySet().stream()
-        .map(
-            one ->
-                one.getKey()
-                    + " "
-                    + one.getValue().quantities.stream()
-                        .map(quantity -> quantity + ":" + one.getValue().last.get(quantity))
-                        .sorted()
-                        .toList())
+        .map(one ->
+            one.getKey()
+                + " "
+                + one.getValue().quantities.stream()
+                    .map(quantity -> quantity + ":" + one.getValue().last.get(quantity))
+                    .sorted()
+                    .toList())
         .toList()
         .toString();
   }

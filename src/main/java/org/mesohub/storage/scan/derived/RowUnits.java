@@ -26,10 +26,9 @@ final class RowUnits {
     this.header = header;
     this.positions =
         Stream.concat(Stream.of(plain.variable()), derived.inputVariables().stream())
-            .flatMapToInt(
-                variable ->
-                    IntStream.range(0, header.size())
-                        .filter(at -> header.get(at).variable().equals(variable)))
+            .flatMapToInt(variable ->
+                IntStream.range(0, header.size())
+                    .filter(at -> header.get(at).variable().equals(variable)))
             .filter(at -> plain.kind() != ValueKind.TEXT)
             .filter(at -> Units.convertible(header.get(at).unit(), plain.unit()))
             .toArray();

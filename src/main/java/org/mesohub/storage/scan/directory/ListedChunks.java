@@ -223,13 +223,12 @@ public final class ListedChunks {
     }
     return chunks.manifest(((RunRef.Body.Stored) run.body()).manifest()).runs().stream()
         .flatMap(List::stream)
-        .map(
-            chunk ->
-                new Extent(
-                    chunk.id(),
-                    chunk.rows(),
-                    Day.epochDayOf(chunk.timeMinMicros()),
-                    Day.epochDayOf(chunk.timeMaxMicros())))
+        .map(chunk ->
+            new Extent(
+                chunk.id(),
+                chunk.rows(),
+                Day.epochDayOf(chunk.timeMinMicros()),
+                Day.epochDayOf(chunk.timeMaxMicros())))
         .toList();
   }
 

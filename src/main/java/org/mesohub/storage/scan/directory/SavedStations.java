@@ -80,14 +80,13 @@ public record SavedStations(SummaryStore store) {
   public List<StationSegment> segments(List<Entry> entries, Consumer<List<StationSummary>> onRead) {
     var segments = new ArrayList<StationSegment>();
     validSegments(entries)
-        .forEach(
-            (file, names) -> {
-              ChunkStations sum = read(file);
-              if (sum != null) {
-                onRead.accept(sum.stations());
-                segments.add(new StationSegment(names, sum.stations()));
-              }
-            });
+        .forEach((file, names) -> {
+          ChunkStations sum = read(file);
+          if (sum != null) {
+            onRead.accept(sum.stations());
+            segments.add(new StationSegment(names, sum.stations()));
+          }
+        });
     return segments;
   }
 

@@ -261,11 +261,10 @@ public final class LatestRead {
       return KeyScope.of(SortedKeys.of(keys));
     }
     var all = new TreeSet<RowKey>();
-    keys.forEach(
-        (station, time) ->
-            renamed.storedIds(station).stream()
-                .filter(stored -> stored.period().contains(time))
-                .forEach(stored -> all.add(new RowKey(stored.id(), time))));
+    keys.forEach((station, time) ->
+        renamed.storedIds(station).stream()
+            .filter(stored -> stored.period().contains(time))
+            .forEach(stored -> all.add(new RowKey(stored.id(), time))));
     return KeyScope.of(SortedKeys.of(all));
   }
 

@@ -129,16 +129,15 @@ record RenamedRead(Scans scans, CatalogueState at, RenamedIds ids, ScanContext s
     for (int days = 1; first != null && first.startMicros() < range.toMicros(); days *= 2) {
       var end = new Day(first.epochDay() + days);
       var window = new TimeRange(first.startMicros(), end.startMicros());
-      windows.add(
-          () -> {
-            var others = new ArrayList<ScanTask>();
-            for (RenamedIds.Part part : ids.others()) {
-              KeyScope scope = part.scope().within(window);
-              others.addAll(Scans.tasks(query, scans.plan(at, scope), scan.withScope(scope)));
-            }
-            Cursor<AnswerBatch> renamed = scans.answer(List.of(renamed(window)), projection);
-            return combine(others, renamed, projection, sums, true);
-          });
+      windows.add(() -> {
+        var others = new ArrayList<ScanTask>();
+        for (RenamedIds.Part part : ids.others()) {
+          KeyScope scope = part.scope().within(window);
+          others.addAll(Scans.tasks(query, scans.plan(at, scope), scan.withScope(scope)));
+        }
+        Cursor<AnswerBatch> renamed = scans.answer(List.of(renamed(window)), projection);
+        return combine(others, renamed, projection, sums, true);
+      });
       first = at.days().ceilingKey(end);
     }
     return Cursor.concat(windows);

@@ -50,11 +50,10 @@ public record ScanCounter(ObjLongConsumer<Count> counts) {
       Function<Function<ScanContext, List<ScanTask>>, List<ScanTask>> planning) {
     var left = new AtomicLong(days(at, range));
     List<ScanTask> tasks =
-        planning.apply(
-            part -> {
-              left.addAndGet(-days(at, part.scope().range()));
-              return fromChunks.apply(part);
-            });
+        planning.apply(part -> {
+          left.addAndGet(-days(at, part.scope().range()));
+          return fromChunks.apply(part);
+        });
     counts.accept(Count.TILE_DAYS, Math.max(0, left.get()));
     return tasks;
   }

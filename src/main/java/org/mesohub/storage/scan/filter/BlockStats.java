@@ -77,9 +77,8 @@ public record BlockStats(Chunk chunk, ToIntFunction<Column> indexOf, int fromBlo
   boolean overlaps(VersionRead read) {
     return IntStream.range(fromBlock, toBlock)
         .mapToObj(chunk::block)
-        .anyMatch(
-            block ->
-                read.overlaps(
-                    Day.epochDayOf(block.timeMinMicros()), Day.epochDayOf(block.timeMaxMicros())));
+        .anyMatch(block ->
+            read.overlaps(
+                Day.epochDayOf(block.timeMinMicros()), Day.epochDayOf(block.timeMaxMicros())));
   }
 }

@@ -39,13 +39,12 @@ public final class ConditionNames {
     long seconds = Long.parseLong(parts.group(2)) * SECONDS.getOrDefault(parts.group(3), 1L);
     return VariableDictionary.named(VariableDictionary.SOURCE_DICTIONARY, parts.group(1))
         .filter(named -> seconds <= Integer.MAX_VALUE)
-        .map(
-            named -> {
-              Variable variable = named.variable();
-              return new Named(
-                  variable,
-                  new Column(variable.id(), "", 0, (int) seconds, variable.unit(), variable.kind()),
-                  named.source());
-            });
+        .map(named -> {
+          Variable variable = named.variable();
+          return new Named(
+              variable,
+              new Column(variable.id(), "", 0, (int) seconds, variable.unit(), variable.kind()),
+              named.source());
+        });
   }
 }

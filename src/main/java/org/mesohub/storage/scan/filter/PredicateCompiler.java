@@ -142,10 +142,9 @@ public final class PredicateCompiler {
     int interval = named.column().intervalSeconds();
     String variable = named.variable().id();
     columns.stream()
-        .filter(
-            c ->
-                c.variable().equals(variable)
-                    || (interval == 0 && PlainNames.plainVariable(c.variable()).equals(variable)))
+        .filter(c ->
+            c.variable().equals(variable)
+                || (interval == 0 && PlainNames.plainVariable(c.variable()).equals(variable)))
         .filter(c -> interval == 0 || c.intervalSeconds() == interval)
         .forEach(action);
   }

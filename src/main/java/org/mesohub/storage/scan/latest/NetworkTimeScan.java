@@ -117,12 +117,11 @@ public final class NetworkTimeScan {
   public SortedMap<String, OptionalLong> times() {
     var times = new TreeMap<String, OptionalLong>();
     newest.forEach((network, micros) -> times.put(network, OptionalLong.of(micros)));
-    unread.forEach(
-        (network, micros) -> {
-          if (isBefore(network, micros)) {
-            times.put(network, OptionalLong.empty());
-          }
-        });
+    unread.forEach((network, micros) -> {
+      if (isBefore(network, micros)) {
+        times.put(network, OptionalLong.empty());
+      }
+    });
     return times;
   }
 }

@@ -97,13 +97,12 @@ public record Planner(ChunkSource source) {
   public QueryPlan plan(SortedMap<Day, List<RunRef>> runs) {
     var days = new ArrayList<Integer>();
     var listedBy = new LinkedHashMap<RunRef, BitSet>();
-    runs.forEach(
-        (day, refs) -> {
-          for (RunRef ref : refs) {
-            listedBy.computeIfAbsent(ref, r -> new BitSet()).set(days.size());
-          }
-          days.add(day.epochDay());
-        });
+    runs.forEach((day, refs) -> {
+      for (RunRef ref : refs) {
+        listedBy.computeIfAbsent(ref, r -> new BitSet()).set(days.size());
+      }
+      days.add(day.epochDay());
+    });
     return assemble(listedBy, days, KeyScope.of(TimeRange.ALL));
   }
 

@@ -114,11 +114,10 @@ public final class IdProvenance {
         long own = provenance[row];
         if (grades[row] == Grade.BAD
             && versionsOf(rows, row)
-                .anyMatch(
-                    rival ->
-                        provenance[rival] != own
-                            && grades[rival] != Grade.BAD
-                            && units.stream().anyMatch(unit -> unit.isPresent(rival)))) {
+                .anyMatch(rival ->
+                    provenance[rival] != own
+                        && grades[rival] != Grade.BAD
+                        && units.stream().anyMatch(unit -> unit.isPresent(rival)))) {
           // Only the version with a calm has a bad direction, and must not uncover those before it.
           int bad = row;
           for (Column one : List.of(column, VariableDictionary.flags(column))) {
@@ -156,16 +155,15 @@ public final class IdProvenance {
         || !(cells.column(OF_ROW) instanceof ColumnVector.Decimals ofRow)) {
       return coverage;
     }
-    return coverage.traced(
-        column -> {
-          var ofCell =
-              (ColumnVector.Decimals)
-                  Objects.requireNonNullElse(cells.column(companion(column)), ofRow);
-          return picked -> {
-            int row = picks == null ? picked : picks[picked];
-            return (int) (ofCell.isPresent(row) ? ofCell : ofRow).unscaled()[row];
-          };
-        });
+    return coverage.traced(column -> {
+      var ofCell =
+          (ColumnVector.Decimals)
+              Objects.requireNonNullElse(cells.column(companion(column)), ofRow);
+      return picked -> {
+        int row = picks == null ? picked : picks[picked];
+        return (int) (ofCell.isPresent(row) ? ofCell : ofRow).unscaled()[row];
+      };
+    });
   }
 
   private static Column companion(Column column) {

@@ -52,11 +52,10 @@ public final class Moves {
     edits.stream()
         .filter(edit -> edit.change() instanceof Describe)
         .sorted(Comparator.comparingLong(edit -> edit.period().fromMicros()))
-        .forEach(
-            edit ->
-                byStation
-                    .computeIfAbsent(currentId.apply(edit.station()), absent -> new ArrayList<>())
-                    .add(edit));
+        .forEach(edit ->
+            byStation
+                .computeIfAbsent(currentId.apply(edit.station()), absent -> new ArrayList<>())
+                .add(edit));
   }
 
   public boolean isEmpty() {
@@ -88,12 +87,11 @@ public final class Moves {
     return byStation.values().stream()
         .flatMap(List::stream)
         .map(edit -> ((Describe) edit.change()).values())
-        .anyMatch(
-            site ->
-                !site.get(Field.LATITUDE).isEmpty()
-                    && box.contains(
-                        Double.parseDouble(site.get(Field.LONGITUDE)),
-                        Double.parseDouble(site.get(Field.LATITUDE))));
+        .anyMatch(site ->
+            !site.get(Field.LATITUDE).isEmpty()
+                && box.contains(
+                    Double.parseDouble(site.get(Field.LONGITUDE)),
+                    Double.parseDouble(site.get(Field.LATITUDE))));
   }
 
   private List<Edit> of(StationKey station) {

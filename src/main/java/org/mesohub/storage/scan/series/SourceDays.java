@@ -98,12 +98,11 @@ final class SourceDays {
         time += Day.MICROS) {
       TimeRange day = Day.of(time).range();
       var ofDay = new ArrayList<Source>();
-      candidates.forEach(
-          (source, all) -> {
-            if (ofDay.size() < 2 && all.stream().anyMatch(days -> DaySet.overlaps(days, day))) {
-              ofDay.add(source);
-            }
-          });
+      candidates.forEach((source, all) -> {
+        if (ofDay.size() < 2 && all.stream().anyMatch(days -> DaySet.overlaps(days, day))) {
+          ofDay.add(source);
+        }
+      });
       certain.addAll(ofDay.size() == 1 ? ofDay : List.of());
     }
     return certain.size() == candidates.size() ? List.copyOf(candidates.keySet()) : null;

@@ -168,14 +168,13 @@ record SummaryBuild(
           return null;
         }
       }
-      sources.forEach(
-          (station, days) -> {
-            entries.put(
-                station,
-                new SummaryFile.Entry(
-                    edits.rules(range, station), days.block(), recorder.blocks(station)));
-            checkpoint.run();
-          });
+      sources.forEach((station, days) -> {
+        entries.put(
+            station,
+            new SummaryFile.Entry(
+                edits.rules(range, station), days.block(), recorder.blocks(station)));
+        checkpoint.run();
+      });
       return entries;
     } catch (InvalidQueryException unfit) {
       return null;

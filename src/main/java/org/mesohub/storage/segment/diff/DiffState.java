@@ -125,15 +125,14 @@ public final class DiffState {
   public int[] takeSeveral() {
     int[] rows = several.stream().map(groups::start).toArray();
     several.stream()
-        .forEach(
-            group -> {
-              isStored[group] = false;
-              Arrays.fill(isChanged, groups.start(group), groups.end(group), false);
-              Arrays.fill(overwrites, groups.start(group), groups.end(group), false);
-              for (int[] column : written) {
-                column[group] = groups.start(group);
-              }
-            });
+        .forEach(group -> {
+          isStored[group] = false;
+          Arrays.fill(isChanged, groups.start(group), groups.end(group), false);
+          Arrays.fill(overwrites, groups.start(group), groups.end(group), false);
+          for (int[] column : written) {
+            column[group] = groups.start(group);
+          }
+        });
     several.clear();
     return rows;
   }

@@ -69,12 +69,11 @@ public final class MovedCells {
         case UNKNOWN -> {}
       }
     }
-    equal.forEach(
-        (column, version) -> {
-          if (!otherTables.contains(version)) {
-            revision.withdraw(revision.groups().end(group) - 1, column);
-          }
-        });
+    equal.forEach((column, version) -> {
+      if (!otherTables.contains(version)) {
+        revision.withdraw(revision.groups().end(group) - 1, column);
+      }
+    });
   }
 
   private Match match(String value, Set<Column> targets, int group, ShownCells stored, int key) {

@@ -106,16 +106,14 @@ public final class MongoConnector {
             .applicationName("mesohub")
             .applyToClusterSettings(
                 cluster -> cluster.serverSelectionTimeout(deadline, MILLISECONDS))
-            .applyToConnectionPoolSettings(
-                pool ->
-                    pool.maxSize(options.inFlightMax())
-                        .maxWaitTime(deadline, MILLISECONDS)
-                        .maxConnectionIdleTime(IDLE_MS, MILLISECONDS))
-            .applyToSocketSettings(
-                socket ->
-                    socket
-                        .connectTimeout(deadline, MILLISECONDS)
-                        .readTimeout(2 * deadline, MILLISECONDS));
+            .applyToConnectionPoolSettings(pool ->
+                pool.maxSize(options.inFlightMax())
+                    .maxWaitTime(deadline, MILLISECONDS)
+                    .maxConnectionIdleTime(IDLE_MS, MILLISECONDS))
+            .applyToSocketSettings(socket ->
+                socket
+                    .connectTimeout(deadline, MILLISECONDS)
+                    .readTimeout(2 * deadline, MILLISECONDS));
     var eventLoops = ofVertx.getTransportSettings();
     return eventLoops == null ? settings : settings.transportSettings(eventLoops);
   }

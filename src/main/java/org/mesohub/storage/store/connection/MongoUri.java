@@ -37,7 +37,8 @@ final class MongoUri {
           maxConnecting maxIdleTimeMS maxLifeTimeMS maxPoolSize minPoolSize replicaSet retryReads
           retryWrites serverMonitoringMode serverSelectionTimeoutMS socketTimeoutMS srvMaxHosts
           srvServiceName timeoutMS uuidRepresentation waitQueueTimeoutMS wTimeoutMS
-          zlibCompressionLevel""");
+          zlibCompressionLevel\
+          """);
   private static final Set<String> TLS_VALUES =
       names(CA_FILE + " " + KEY_FILE + " " + KEY_PASSWORD);
 

@@ -24,17 +24,14 @@ public final class StartupRetry {
       Vertx vertx, long deadlineNanos, Backoff backoffMs, Supplier<Future<Void>> attempt) {
     return attempt
         .get()
-        .recover(
-            failure -> {
-              if (!isTransient(failure) || System.nanoTime() - deadlineNanos >= 0) {
-                return Future.failedFuture(failure);
-              }
-              long pauseMs = backoffMs.next();
-              LOG.warn("waiting for MongoDB, retrying in {} ms: {}", pauseMs, failure.getMessage());
-              return vertx
-                  .timer(pauseMs)
-                  .compose(due -> run(vertx, deadlineNanos, backoffMs, attempt));
-            });
+        .recover(failure -> {
+          if (!isTransient(failure) || System.nanoTime() - deadlineNanos >= 0) {
+            return Future.failedFuture(failure);
+          }
+          long pauseMs = backoffMs.next();
+          LOG.warn("waiting for MongoDB, retrying in {} ms: {}", pauseMs, failure.getMessage());
+          return vertx.timer(pauseMs).compose(due -> run(vertx, deadlineNanos, backoffMs, attempt));
+        });
   }
 
   private static boolean isTransient(Throwable failure) {

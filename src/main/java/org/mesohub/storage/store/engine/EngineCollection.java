@@ -77,12 +77,11 @@ public final class EngineCollection extends AbstractMongoCollection<Object> {
 
   @Override
   public synchronized void addDocument(Document document) {
-    salvaging(
-        () -> {
-          forgetLost(document);
-          super.addDocument(document);
-          return null;
-        });
+    salvaging(() -> {
+      forgetLost(document);
+      super.addDocument(document);
+      return null;
+    });
   }
 
   @Override
@@ -92,11 +91,10 @@ public final class EngineCollection extends AbstractMongoCollection<Object> {
 
   @Override
   public synchronized List<Document> insertDocuments(List<Document> added, boolean isOrdered) {
-    salvaging(
-        () -> {
-          added.forEach(this::forgetLost);
-          return null;
-        });
+    salvaging(() -> {
+      added.forEach(this::forgetLost);
+      return null;
+    });
     return super.insertDocuments(added, isOrdered);
   }
 
@@ -381,13 +379,12 @@ public final class EngineCollection extends AbstractMongoCollection<Object> {
   protected Stream<DocumentWithPosition<Object>> streamAllDocumentsWithPosition() {
     return documents
         .positions()
-        .flatMap(
-            position -> {
-              @Nullable Document document = getDocument(position);
-              return document == null
-                  ? Stream.empty()
-                  : Stream.of(new DocumentWithPosition<>(document, position));
-            });
+        .flatMap(position -> {
+          @Nullable Document document = getDocument(position);
+          return document == null
+              ? Stream.empty()
+              : Stream.of(new DocumentWithPosition<>(document, position));
+        });
   }
 
   @Override

@@ -46,11 +46,10 @@ public final class SyncBatcher implements AutoCloseable {
 
   /** As {@link #whenDurable}, for a write that began. */
   public void finishWrite(Consumer<@Nullable Throwable> done) {
-    whenDurable(
-        failure -> {
-          writes.decrementAndGet();
-          done.accept(failure);
-        });
+    whenDurable(failure -> {
+      writes.decrementAndGet();
+      done.accept(failure);
+    });
   }
 
   /** Whether a reader may have seen what power loss would take. */

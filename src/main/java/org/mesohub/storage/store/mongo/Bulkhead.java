@@ -58,19 +58,18 @@ public final class Bulkhead {
             return;
           }
           attempt(operation)
-              .onComplete(
-                  result -> {
-                    permit.release();
-                    on(
-                        caller,
-                        () -> {
-                          if (result.succeeded()) {
-                            promise.tryComplete(result.result());
-                          } else {
-                            promise.tryFail(failed(what, result.cause()));
-                          }
-                        });
-                  });
+              .onComplete(result -> {
+                permit.release();
+                on(
+                    caller,
+                    () -> {
+                      if (result.succeeded()) {
+                        promise.tryComplete(result.result());
+                      } else {
+                        promise.tryFail(failed(what, result.cause()));
+                      }
+                    });
+              });
         };
     if (!inFlight.tryAcquire(
         1, options.waitingMax(), permit -> on(caller, () -> start.accept(permit)))) {

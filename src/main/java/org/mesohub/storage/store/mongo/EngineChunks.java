@@ -79,39 +79,36 @@ public final class EngineChunks {
 
   /** Stores those chunks that are not there; completes when all of them survive power loss. */
   Future<Void> put(List<Blob> chunks) {
-    return onThread(
-        durable -> {
-          if (freeSpace.getAsLong() < EngineHandler.FREE_SPACE_MIN) {
-            throw new MongoException(EngineHandler.OUT_OF_DISK_SPACE, EngineHandler.FULL);
-          }
-          commits.beginWrite();
-          @Nullable Throwable failure = null;
-          try {
-            List<Document> documents = chunks.stream().map(EngineChunks::document).toList();
-            backend.holding(
-                () -> {
-                  opened().addAbsent(documents, MongoChunkStore.BYTES);
-                  return null;
-                });
-          } catch (RuntimeException | Error e) { // a write that began must end, whatever happens
-            failure = e;
-          }
-          @Nullable Throwable early = failure;
-          commits.finishWrite(late -> durable.complete(null, early != null ? early : late));
+    return onThread(durable -> {
+      if (freeSpace.getAsLong() < EngineHandler.FREE_SPACE_MIN) {
+        throw new MongoException(EngineHandler.OUT_OF_DISK_SPACE, EngineHandler.FULL);
+      }
+      commits.beginWrite();
+      @Nullable Throwable failure = null;
+      try {
+        List<Document> documents = chunks.stream().map(EngineChunks::document).toList();
+        backend.holding(() -> {
+          opened().addAbsent(documents, MongoChunkStore.BYTES);
+          return null;
         });
+      } catch (RuntimeException | Error e) { // a write that began must end, whatever happens
+        failure = e;
+      }
+      @Nullable Throwable early = failure;
+      commits.finishWrite(late -> durable.complete(null, early != null ? early : late));
+    });
   }
 
   /** Does something on a thread that nobody interrupts: an interrupt would close the file. */
   private <T extends @Nullable Object> Future<T> onThread(Consumer<Promise<T>> work) {
     Promise<T> promise = Promise.promise();
-    threads.execute(
-        () -> {
-          try {
-            work.accept(promise);
-          } catch (RuntimeException | Error e) {
-            promise.fail(e);
-          }
-        });
+    threads.execute(() -> {
+      try {
+        work.accept(promise);
+      } catch (RuntimeException | Error e) {
+        promise.fail(e);
+      }
+    });
     return promise.future();
   }
 
@@ -127,11 +124,10 @@ public final class EngineChunks {
 
   /** What is stored as a chunk: null when nothing is, no bytes when that has none. */
   public Future<byte @Nullable []> get(ChunkId id) {
-    return onThread(
-        promise -> {
-          @Nullable Document document = backend.holding(() -> opened().find(id.hex()));
-          promise.complete(document == null ? null : bytes(document));
-        });
+    return onThread(promise -> {
+      @Nullable Document document = backend.holding(() -> opened().find(id.hex()));
+      promise.complete(document == null ? null : bytes(document));
+    });
   }
 
   private static byte[] bytes(Document document) {

@@ -64,29 +64,27 @@ public record IdentityClaim(MongoCommands database) {
   private Future<Identity> take(Identity wanted) {
     return database
         .ids(MongoChunkStore.COLLECTION, "", null, false, 1)
-        .compose(
-            chunks -> {
-              if (!chunks.isEmpty()) {
-                return foreign(
-                    "holds chunks but has no owner record. Choose an empty database for node "
-                        + wanted.node()
-                        + ".");
-              }
-              // Another node may have been quicker: what was stored decides.
-              return database
-                  .insertAbsent(COLLECTION, List.of(document(wanted)))
-                  .compose(done -> database.find(COLLECTION, ID))
-                  .compose(
-                      stored ->
-                          stored == null
-                              ? Future.failedFuture(
-                                  new StoreException(
-                                      Reason.UNAVAILABLE,
-                                      "the identity document vanished from the database. Check"
-                                          + " whether another process writes to it.",
-                                      null))
-                              : compare(wanted, stored));
-            });
+        .compose(chunks -> {
+          if (!chunks.isEmpty()) {
+            return foreign(
+                "holds chunks but has no owner record. Choose an empty database for node "
+                    + wanted.node()
+                    + ".");
+          }
+          // Another node may have been quicker: what was stored decides.
+          return database
+              .insertAbsent(COLLECTION, List.of(document(wanted)))
+              .compose(done -> database.find(COLLECTION, ID))
+              .compose(stored ->
+                  stored == null
+                      ? Future.failedFuture(
+                          new StoreException(
+                              Reason.UNAVAILABLE,
+                              "the identity document vanished from the database. Check"
+                                  + " whether another process writes to it.",
+                              null))
+                      : compare(wanted, stored));
+        });
   }
 
   private static Future<Identity> compare(Identity wanted, JsonObject document) {

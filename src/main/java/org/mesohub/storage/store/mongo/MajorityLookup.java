@@ -34,14 +34,12 @@ public record MajorityLookup(Vertx vertx, MongoClient client, long timeoutMs) {
     return committed(collection, ids)
         // The driver retries its own reads once, after a failover, but not a raw command.
         .recover(failure -> committed(collection, ids))
-        .compose(
-            found ->
-                hasOthers(collection, ids, found)
-                    .compose(
-                        pending ->
-                            pending
-                                ? retry(collection, ids, deadlineNanos)
-                                : Future.succeededFuture(found)));
+        .compose(found ->
+            hasOthers(collection, ids, found)
+                .compose(pending ->
+                    pending
+                        ? retry(collection, ids, deadlineNanos)
+                        : Future.succeededFuture(found)));
   }
 
   private Future<List<String>> retry(
@@ -70,11 +68,10 @@ public record MajorityLookup(Vertx vertx, MongoClient client, long timeoutMs) {
             .put("readConcern", new JsonObject().put("level", "majority"));
     return client
         .runCommand("find", find)
-        .map(
-            response ->
-                response.getJsonObject("cursor").getJsonArray("firstBatch").stream()
-                    .map(document -> ((JsonObject) document).getString(MongoCommands.ID))
-                    .toList());
+        .map(response ->
+            response.getJsonObject("cursor").getJsonArray("firstBatch").stream()
+                .map(document -> ((JsonObject) document).getString(MongoCommands.ID))
+                .toList());
   }
 
   private Future<Boolean> hasOthers(String collection, Collection<String> ids, List<String> found) {

@@ -101,9 +101,8 @@ public final class MongoChunkStore implements ChunkStore {
     if (near == null || !near.isOpen()) {
       return database
           .insertAbsentFinding(COLLECTION, part.stream().map(MongoChunkStore::document).toList())
-          .compose(
-              there ->
-                  Futures.oneByOne(there.stream().map(part::get).toList(), this::replaceIfCorrupt));
+          .compose(there ->
+              Futures.oneByOne(there.stream().map(part::get).toList(), this::replaceIfCorrupt));
     }
     return database.run(
         "a write of " + part.size() + " documents to " + COLLECTION, () -> near.put(part));
@@ -113,9 +112,8 @@ public final class MongoChunkStore implements ChunkStore {
   private Future<Void> replaceIfCorrupt(Blob chunk) {
     return get(chunk.id())
         .<Void>mapEmpty()
-        .recover(
-            failure ->
-                StoreException.isDamage(failure) ? replace(chunk) : Future.failedFuture(failure));
+        .recover(failure ->
+            StoreException.isDamage(failure) ? replace(chunk) : Future.failedFuture(failure));
   }
 
   @Override
@@ -180,15 +178,14 @@ public final class MongoChunkStore implements ChunkStore {
   private Future<List<ChunkId>> list(String after, int limit) {
     return database
         .ids(COLLECTION, after, null, false, limit)
-        .compose(
-            ids -> {
-              List<ChunkId> valid =
-                  ids.stream().filter(HASH.asMatchPredicate()).map(ChunkId::ofHex).toList();
-              return valid.size() == ids.size() || ids.size() < limit
-                  ? Future.succeededFuture(valid)
-                  : list(ids.get(ids.size() - 1), limit - valid.size())
-                      .map(more -> Stream.concat(valid.stream(), more.stream()).toList());
-            });
+        .compose(ids -> {
+          List<ChunkId> valid =
+              ids.stream().filter(HASH.asMatchPredicate()).map(ChunkId::ofHex).toList();
+          return valid.size() == ids.size() || ids.size() < limit
+              ? Future.succeededFuture(valid)
+              : list(ids.get(ids.size() - 1), limit - valid.size())
+                  .map(more -> Stream.concat(valid.stream(), more.stream()).toList());
+        });
   }
 
   /** MongoDB's estimate, which can be too low after a crash of the server. */
@@ -209,22 +206,20 @@ public final class MongoChunkStore implements ChunkStore {
     return database
         .replace(IdentityClaim.COLLECTION, document)
         .compose(written -> database.find(IdentityClaim.COLLECTION, "probe"))
-        .<Void>compose(
-            found ->
-                // A probe that ran at the same time may have replaced it.
-                found != null && found.getLong("n") != null
-                    ? Future.succeededFuture()
-                    : Future.failedFuture(
-                        new StoreException(
-                            Reason.UNAVAILABLE,
-                            "the database lost a document that it had acknowledged. Check its"
-                                + " disk.",
-                            null)))
-        .recover(
-            failure ->
-                failure instanceof StoreException store && store.reason() == Reason.FULL
-                    ? database.find(IdentityClaim.COLLECTION, "probe").mapEmpty()
-                    : Future.failedFuture(failure));
+        .<Void>compose(found ->
+            // A probe that ran at the same time may have replaced it.
+            found != null && found.getLong("n") != null
+                ? Future.succeededFuture()
+                : Future.failedFuture(
+                    new StoreException(
+                        Reason.UNAVAILABLE,
+                        "the database lost a document that it had acknowledged. Check its"
+                            + " disk.",
+                        null)))
+        .recover(failure ->
+            failure instanceof StoreException store && store.reason() == Reason.FULL
+                ? database.find(IdentityClaim.COLLECTION, "probe").mapEmpty()
+                : Future.failedFuture(failure));
   }
 
   private static JsonObject document(Blob chunk) {

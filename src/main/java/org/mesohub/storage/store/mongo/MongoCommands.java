@@ -54,17 +54,14 @@ public record MongoCommands(MongoClient client, Bulkhead gate, @Nullable Majorit
                     .bulkWriteWithOptions(
                         collection, inserts, new BulkWriteOptions().setOrdered(false))
                     .map(List.<Integer>of())
-                    .recover(
-                        cause ->
-                            MongoErrors.isOnlyDuplicates(cause)
-                                ? Future.succeededFuture(duplicates(cause, documents.size()))
-                                : Future.failedFuture(cause)))
+                    .recover(cause ->
+                        MongoErrors.isOnlyDuplicates(cause)
+                            ? Future.succeededFuture(duplicates(cause, documents.size()))
+                            : Future.failedFuture(cause)))
         // A duplicate may stem from a write that never reached a majority, and mongos omits the
         // write concern error of a batch in which every insert was a duplicate.
-        .compose(
-            there ->
-                awaitMajority(collection, ids(there.stream().map(documents::get).toList()))
-                    .map(there));
+        .compose(there ->
+            awaitMajority(collection, ids(there.stream().map(documents::get).toList())).map(there));
   }
 
   /** Waits until each of some documents that a read has seen is majority-committed, or gone. */

@@ -65,28 +65,26 @@ public final class MongoRejectStore implements RejectStore {
   /** The rows of some ids by put and line, or the next rows if all of them were just trimmed. */
   private Future<List<Rejected>> page(List<String> ids) {
     return read(ids)
-        .compose(
-            rows ->
-                rows.isEmpty() && !ids.isEmpty()
-                    ? after(ids.get(ids.size() - 1))
-                    : Future.succeededFuture(
-                        rows.stream().sorted(Comparator.comparing(Rejected::key)).toList()));
+        .compose(rows ->
+            rows.isEmpty() && !ids.isEmpty()
+                ? after(ids.get(ids.size() - 1))
+                : Future.succeededFuture(
+                    rows.stream().sorted(Comparator.comparing(Rejected::key)).toList()));
   }
 
   private Future<Void> trim() {
     return database
         .count(COLLECTION)
-        .compose(
-            kept -> {
-              if (kept <= keptMax) {
-                return Future.succeededFuture();
-              }
-              int excess = (int) Math.min(kept - keptMax, BATCH_MAX);
-              return database
-                  .ids(COLLECTION, "", null, false, excess)
-                  .compose(oldest -> database.delete(COLLECTION, oldest))
-                  .compose(ended -> trim());
-            });
+        .compose(kept -> {
+          if (kept <= keptMax) {
+            return Future.succeededFuture();
+          }
+          int excess = (int) Math.min(kept - keptMax, BATCH_MAX);
+          return database
+              .ids(COLLECTION, "", null, false, excess)
+              .compose(oldest -> database.delete(COLLECTION, oldest))
+              .compose(ended -> trim());
+        });
   }
 
   @Override
@@ -105,22 +103,20 @@ public final class MongoRejectStore implements RejectStore {
   private Future<List<String>> newest(int limit) {
     return database
         .ids(COLLECTION, "", null, true, limit)
-        .compose(
-            ids -> {
-              if (ids.isEmpty()) {
-                return Future.succeededFuture(ids);
-              }
-              // All puts but the last are here whole; of that one these are the last lines.
-              String last = putOf(ids.get(ids.size() - 1));
-              List<String> whole =
-                  new ArrayList<>(ids.stream().filter(id -> !putOf(id).equals(last)).toList());
-              return ofPut(last, limit - whole.size())
-                  .map(
-                      lines -> {
-                        whole.addAll(lines);
-                        return whole;
-                      });
-            });
+        .compose(ids -> {
+          if (ids.isEmpty()) {
+            return Future.succeededFuture(ids);
+          }
+          // All puts but the last are here whole; of that one these are the last lines.
+          String last = putOf(ids.get(ids.size() - 1));
+          List<String> whole =
+              new ArrayList<>(ids.stream().filter(id -> !putOf(id).equals(last)).toList());
+          return ofPut(last, limit - whole.size())
+              .map(lines -> {
+                whole.addAll(lines);
+                return whole;
+              });
+        });
   }
 
   private Future<List<Rejected>> read(List<String> ids) {
@@ -129,19 +125,17 @@ public final class MongoRejectStore implements RejectStore {
     for (List<String> part : Batching.of(ids, BATCH_MAX)) {
       done =
           done.compose(ended -> database.find(COLLECTION, part))
-              .map(
-                  found -> {
-                    found.forEach(document -> rows.add(rejected(document)));
-                    return null;
-                  });
+              .map(found -> {
+                found.forEach(document -> rows.add(rejected(document)));
+                return null;
+              });
     }
-    return done.map(
-        ended ->
-            rows.stream()
-                .sorted(
-                    Comparator.comparing(Rejected::put, Comparator.reverseOrder())
-                        .thenComparingLong(Rejected::line))
-                .toList());
+    return done.map(ended ->
+        rows.stream()
+            .sorted(
+                Comparator.comparing(Rejected::put, Comparator.reverseOrder())
+                    .thenComparingLong(Rejected::line))
+            .toList());
   }
 
   private static JsonObject document(Rejected reject) {

@@ -303,12 +303,11 @@ final class Evaporation {
             "W/m2",
             any -> true,
             track ->
-                track.map(
-                    entry ->
-                        isWhole(track, entry)
-                            ? track.value(entry, mean)
-                                * (restsAtNight(track, entry) ? track.coverage(entry) : 1)
-                            : Double.NaN));
+                track.map(entry ->
+                    isWhole(track, entry)
+                        ? track.value(entry, mean)
+                            * (restsAtNight(track, entry) ? track.coverage(entry) : 1)
+                        : Double.NaN));
     Daily sunshine = days.read(SUNSHINE, "s", any -> !isHourly, wholeSum);
     var result = new Daily(days.span());
     for (int step = result.span.from(); step < result.span.to(); step++) {

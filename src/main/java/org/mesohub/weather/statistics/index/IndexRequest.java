@@ -321,12 +321,8 @@ public final class IndexRequest {
       for (List<String> inputs : index.element().needs()) {
         List<String> needed =
             inputs.stream()
-                .flatMap(
-                    one ->
-                        Subject.ofElement(one)
-                            .map(Subject::variables)
-                            .orElse(List.of(one))
-                            .stream())
+                .flatMap(one ->
+                    Subject.ofElement(one).map(Subject::variables).orElse(List.of(one)).stream())
                 .distinct()
                 .toList();
         if (sites.stream().noneMatch(site -> needed.stream().anyMatch(id -> has(site, id)))) {

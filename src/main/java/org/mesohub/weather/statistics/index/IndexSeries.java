@@ -216,15 +216,13 @@ final class IndexSeries {
       }
     }
     var labels = new TreeSet<String>();
-    byYear.forEach(
-        (year, lost) -> {
-          if (lost.size() == parts.size()) {
-            labels.add(year.toString());
-          } else {
-            lost.forEach(
-                month -> labels.add(YearMonth.of(year, month.first().getMonth()).toString()));
-          }
-        });
+    byYear.forEach((year, lost) -> {
+      if (lost.size() == parts.size()) {
+        labels.add(year.toString());
+      } else {
+        lost.forEach(month -> labels.add(YearMonth.of(year, month.first().getMonth()).toString()));
+      }
+    });
     return List.copyOf(labels);
   }
 

@@ -63,11 +63,10 @@ enum Operation {
       // A share of a divided report may be dated a day beside the days of the whole.
       int margin = index.operation() == WINDOW ? 1 : 0;
       return values.longAmounts.subMap(days.from() - margin, days.to() + margin).values().stream()
-          .filter(
-              one ->
-                  index.operation() == WINDOW
-                      ? one.days().length() <= index.days() && days.contains(one.days())
-                      : one.micros() <= days.length() * Micros.DAY * 3 / 2)
+          .filter(one ->
+              index.operation() == WINDOW
+                  ? one.days().length() <= index.days() && days.contains(one.days())
+                  : one.micros() <= days.length() * Micros.DAY * 3 / 2)
           .toList();
     }
 

@@ -117,14 +117,11 @@ public final class ExcursionSearch {
     earlier.rows().forEach(batch -> forEach(batch, still::put));
     probe(from, from + Micros.DAY, first);
     probe(from, inner, still);
-    stages.add(
-        () -> {
-          // A gauge that is silent at the start is followed from its first reading.
-          lastInside
-              .keySet()
-              .forEach(key -> still.putIfAbsent(key, new Reading(inner, Double.NaN)));
-          follow(unchanged(still, first), inner, FIRST_WINDOW, true);
-        });
+    stages.add(() -> {
+      // A gauge that is silent at the start is followed from its first reading.
+      lastInside.keySet().forEach(key -> still.putIfAbsent(key, new Reading(inner, Double.NaN)));
+      follow(unchanged(still, first), inner, FIRST_WINDOW, true);
+    });
   }
 
   private void probeEnd() {
@@ -138,10 +135,9 @@ public final class ExcursionSearch {
 
   private static Map<StationKey, Reading> unchanged(
       Map<StationKey, Reading> last, Map<StationKey, Reading> first) {
-    first.forEach(
-        (station, reading) ->
-            last.computeIfPresent(
-                station, (key, one) -> one.millimetres == reading.millimetres ? one : null));
+    first.forEach((station, reading) ->
+        last.computeIfPresent(
+            station, (key, one) -> one.millimetres == reading.millimetres ? one : null));
     return last;
   }
 
@@ -175,11 +171,10 @@ public final class ExcursionSearch {
         };
     Query query = earlier.query(still.keySet(), window, EarlierReadings.PRESENT);
     reads.add(new Read(query, false, batch -> forEach(batch, watch)));
-    stages.add(
-        () -> {
-          changes.forEach(Runnable::run);
-          follow(still, window.toMicros(), GROWTH * length, needsJump);
-        });
+    stages.add(() -> {
+      changes.forEach(Runnable::run);
+      follow(still, window.toMicros(), GROWTH * length, needsJump);
+    });
   }
 
   private boolean hasReadingFrom(StationKey station, long time) {

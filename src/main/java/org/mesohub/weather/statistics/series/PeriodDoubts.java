@@ -46,9 +46,8 @@ final class PeriodDoubts {
   void addAll(PeriodDoubts other, TimeRange days, BiPredicate<Integer, Doubt> isNoticed) {
     other.doubts.stream()
         .filter(one -> days.contains(one.doubt.instant()))
-        .forEach(
-            one ->
-                doubts.add(new OfKind(one.kind, one.doubt, isNoticed.test(one.kind, one.doubt))));
+        .forEach(one ->
+            doubts.add(new OfKind(one.kind, one.doubt, isNoticed.test(one.kind, one.doubt))));
   }
 
   /**

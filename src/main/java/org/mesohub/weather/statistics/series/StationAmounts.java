@@ -349,10 +349,9 @@ public final class StationAmounts {
   boolean dependsOnRead(TimeRange days, boolean isConstant) {
     return Arrays.stream(channels)
         .filter(Objects::nonNull)
-        .anyMatch(
-            one ->
-                one.gauge.needsDistantReadings(days, isConstant)
-                    || (one.interval > 0 && Micros.DAY % one.interval != 0));
+        .anyMatch(one ->
+            one.gauge.needsDistantReadings(days, isConstant)
+                || (one.interval > 0 && Micros.DAY % one.interval != 0));
   }
 
   /** The kinds that have had reports. */

@@ -132,9 +132,8 @@ final class ValueInput implements StorableInput {
   public boolean readsExtreme(Column column) {
     return (holdsMeans && reported.reads(subject.meaning(column)))
         || lone.target(column)
-            .filter(
-                moved ->
-                    (holdsMeans && reported.reads(moved)) || name().equals(VariableNames.of(moved)))
+            .filter(moved ->
+                (holdsMeans && reported.reads(moved)) || name().equals(VariableNames.of(moved)))
             .isPresent();
   }
 
@@ -301,12 +300,11 @@ final class ValueInput implements StorableInput {
   private boolean isByDays() {
     return request.isByDays()
         && marksPosition < 0
-        && !request.computes(
-            one ->
-                one.appliesTo(subject.kind())
-                    && !one.isDegreeDays()
-                    && !one.is(Measure.Trait.LONG)
-                    && !SampleDays.MEASURES.contains(one));
+        && !request.computes(one ->
+            one.appliesTo(subject.kind())
+                && !one.isDegreeDays()
+                && !one.is(Measure.Trait.LONG)
+                && !SampleDays.MEASURES.contains(one));
   }
 
   @Override

@@ -25,11 +25,10 @@ final class WindVectors {
   WindVectors(StatisticsRequest request, Subject.Kind kind) {
     this.rose = request.has(one -> one == Measure.ROSE) ? new RoseCounts(request.rose()) : null;
     this.needsSums =
-        request.has(
-            one ->
-                one == Measure.VECTOR_SPEED
-                    || one == Measure.VECTOR_DIRECTION
-                    || (one == Measure.MEAN && kind == Subject.Kind.DIRECTION));
+        request.has(one ->
+            one == Measure.VECTOR_SPEED
+                || one == Measure.VECTOR_DIRECTION
+                || (one == Measure.MEAN && kind == Subject.Kind.DIRECTION));
   }
 
   /** Speeds, whose companions are directions. */

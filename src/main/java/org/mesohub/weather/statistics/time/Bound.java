@@ -50,10 +50,9 @@ public record Bound(Kind kind, long micros, int days) {
     String full = YEAR_OR_MONTH.matcher(text).matches() ? (text + "-01-01").substring(0, 10) : text;
     long micros =
         TimeExpression.micros(full, nowMicros)
-            .orElseThrow(
-                () ->
-                    new InvalidQueryException(
-                        "%s: '%s' is not %s".formatted(name, text, TimeExpression.EXPECTED)));
+            .orElseThrow(() ->
+                new InvalidQueryException(
+                    "%s: '%s' is not %s".formatted(name, text, TimeExpression.EXPECTED)));
     if (TimeExpression.isDate(full)) {
       return new Bound(Kind.DATE, micros, 0);
     }

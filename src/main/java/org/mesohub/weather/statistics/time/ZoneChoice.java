@@ -62,11 +62,8 @@ public record ZoneChoice(boolean listed, boolean site, boolean solar, @Nullable 
         known.stream()
             .filter(id -> id.toLowerCase(Locale.ROOT).endsWith(city))
             .findFirst()
-            .orElseGet(
-                () ->
-                    name.contains("/")
-                        ? Suggestions.nearest(name, known).get(0)
-                        : "America/Denver");
+            .orElseGet(() ->
+                name.contains("/") ? Suggestions.nearest(name, known).get(0) : "America/Denver");
     return new InvalidQueryException(
         "zone: '%s' is not a time zone; use a name such as %s, an offset such as -07:00%s"
             .formatted(name, nearest, otherValues));

@@ -222,11 +222,10 @@ class RatisAssumptionsIT {
       long committed = leader.log.status().commitIndex();
       assertThat(leader.log.progress().followers())
           .hasSize(2)
-          .allSatisfy(
-              (id, follower) ->
-                  assertThat(follower.matchIndex() < committed)
-                      .as("%s lags", id)
-                      .isEqualTo(id.equals(stopped.id)));
+          .allSatisfy((id, follower) ->
+              assertThat(follower.matchIndex() < committed)
+                  .as("%s lags", id)
+                  .isEqualTo(id.equals(stopped.id)));
     }
   }
 

@@ -41,10 +41,8 @@ class OlderMemberTest {
           new Members(
               "n1",
               IntStream.rangeClosed(1, 3)
-                  .mapToObj(
-                      i ->
-                          new Member(
-                              "n" + i, i, "127.0.0.1", 3 * i, 3 * i + 1, 3 * i + 2, "", true))
+                  .mapToObj(i ->
+                      new Member("n" + i, i, "127.0.0.1", 3 * i, 3 * i + 1, 3 * i + 2, "", true))
                   .toList()));
   private final BusEndpoint self = endpoint("n1");
   private final BusEndpoint second = endpoint("n2");

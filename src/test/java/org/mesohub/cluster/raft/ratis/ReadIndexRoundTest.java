@@ -111,14 +111,13 @@ class ReadIndexRoundTest {
               voter -> {
                 var answer = new CompletableFuture<Long>();
                 int number = Integer.parseInt(voter.substring(1));
-                questions.add(
-                    () -> {
-                      if (random.nextInt(5) == 0) {
-                        answer.completeExceptionally(new IllegalStateException("lost"));
-                      } else {
-                        answer.complete(terms[number]);
-                      }
-                    });
+                questions.add(() -> {
+                  if (random.nextInt(5) == 0) {
+                    answer.completeExceptionally(new IllegalStateException("lost"));
+                  } else {
+                    answer.complete(terms[number]);
+                  }
+                });
                 return answer;
               });
       var votes = new ArrayList<Integer>(IntStream.range(0, voters).boxed().toList());

@@ -113,7 +113,8 @@ class CfColumnsTest {
         alt,axis,Z
         temp,units,degC
         temp_qc,*DATA_TYPE*,String
-        slp,units,hPa""";
+        slp,units,hPa\
+        """;
 
     assertThat(nccsv("temp,temp_qc,slp", "9,bad,1000", metadata, "").rows())
         .containsExactly(

@@ -58,17 +58,16 @@ public final class Archives {
 
   /** Deflated, with data descriptors. */
   public static byte[] zip(Map<String, byte[]> files) {
-    return written(
-        out -> {
-          try (var zip = new ZipOutputStream(out)) {
-            for (Map.Entry<String, byte[]> file : files.entrySet()) {
-              var entry = new ZipEntry(file.getKey());
-              entry.setTime(1_700_000_000_000L);
-              zip.putNextEntry(entry);
-              zip.write(file.getValue());
-            }
-          }
-        });
+    return written(out -> {
+      try (var zip = new ZipOutputStream(out)) {
+        for (Map.Entry<String, byte[]> file : files.entrySet()) {
+          var entry = new ZipEntry(file.getKey());
+          entry.setTime(1_700_000_000_000L);
+          zip.putNextEntry(entry);
+          zip.write(file.getValue());
+        }
+      }
+    });
   }
 
   public static byte[] tar(Map<String, byte[]> files) {
@@ -76,20 +75,19 @@ public final class Archives {
   }
 
   public static byte[] tar(Map<String, byte[]> files, Consumer<TarArchiveOutputStream> setup) {
-    return written(
-        out -> {
-          try (var tar = new TarArchiveOutputStream(out, "UTF-8")) {
-            setup.accept(tar);
-            for (Map.Entry<String, byte[]> file : files.entrySet()) {
-              var entry = new TarArchiveEntry(file.getKey());
-              entry.setModTime(0);
-              entry.setSize(file.getValue().length);
-              tar.putArchiveEntry(entry);
-              tar.write(file.getValue());
-              tar.closeArchiveEntry();
-            }
-          }
-        });
+    return written(out -> {
+      try (var tar = new TarArchiveOutputStream(out, "UTF-8")) {
+        setup.accept(tar);
+        for (Map.Entry<String, byte[]> file : files.entrySet()) {
+          var entry = new TarArchiveEntry(file.getKey());
+          entry.setModTime(0);
+          entry.setSize(file.getValue().length);
+          tar.putArchiveEntry(entry);
+          tar.write(file.getValue());
+          tar.closeArchiveEntry();
+        }
+      }
+    });
   }
 
   public static byte[] bzip2(byte[] bytes) {
@@ -111,11 +109,10 @@ public final class Archives {
   }
 
   public static byte[] concat(byte[]... parts) {
-    return written(
-        out -> {
-          for (byte[] part : parts) {
-            out.write(part);
-          }
-        });
+    return written(out -> {
+      for (byte[] part : parts) {
+        out.write(part);
+      }
+    });
   }
 }

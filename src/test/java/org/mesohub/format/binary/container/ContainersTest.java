@@ -149,28 +149,26 @@ class ContainersTest {
   @Test
   void zip64_is_read_and_links_are_skipped() {
     byte[] zip64 =
-        written(
-            out -> {
-              try (var zip = new ZipArchiveOutputStream(out)) {
-                zip.setUseZip64(Zip64Mode.Always);
-                zip.putArchiveEntry(new ZipArchiveEntry("a.csv"));
-                zip.write(table("A"));
-                zip.closeArchiveEntry();
-                var link = new ZipArchiveEntry("latest.csv");
-                link.setUnixMode(0120777);
-                zip.putArchiveEntry(link);
-                zip.write("a.csv".getBytes(UTF_8));
-                zip.closeArchiveEntry();
-              }
-            });
+        written(out -> {
+          try (var zip = new ZipArchiveOutputStream(out)) {
+            zip.setUseZip64(Zip64Mode.Always);
+            zip.putArchiveEntry(new ZipArchiveEntry("a.csv"));
+            zip.write(table("A"));
+            zip.closeArchiveEntry();
+            var link = new ZipArchiveEntry("latest.csv");
+            link.setUnixMode(0120777);
+            zip.putArchiveEntry(link);
+            zip.write("a.csv".getBytes(UTF_8));
+            zip.closeArchiveEntry();
+          }
+        });
     byte[] link =
-        written(
-            out -> {
-              try (var tar = new TarArchiveOutputStream(out)) {
-                tar.putArchiveEntry(new TarArchiveEntry("latest.csv", TarConstants.LF_SYMLINK));
-                tar.closeArchiveEntry();
-              }
-            });
+        written(out -> {
+          try (var tar = new TarArchiveOutputStream(out)) {
+            tar.putArchiveEntry(new TarArchiveEntry("latest.csv", TarConstants.LF_SYMLINK));
+            tar.closeArchiveEntry();
+          }
+        });
     assertThat(Collected.of(zip64).rows()).isEqualTo(rows("A"));
     assertThat(Collected.of(concat(link, tar(TWO))).rows()).isEqualTo(rows("A", "B"));
   }
@@ -326,13 +324,12 @@ class ContainersTest {
             tar(files("a", xz(table("A")), "b", zstd(table("B")), "c", bzip2(table("C")))),
                 3 * each,
             zip(files("a.gz", inner)), inner.length + each);
-    sizes.forEach(
-        (input, size) -> {
-          assertThat(limited(input, size).rows()).isNotEmpty();
-          assertThatThrownBy(() -> limited(input, size - 1))
-              .isInstanceOf(FormatException.class)
-              .hasMessageContaining("limits.putBytesMax");
-        });
+    sizes.forEach((input, size) -> {
+      assertThat(limited(input, size).rows()).isNotEmpty();
+      assertThatThrownBy(() -> limited(input, size - 1))
+          .isInstanceOf(FormatException.class)
+          .hasMessageContaining("limits.putBytesMax");
+    });
   }
 
   private static Collected limited(byte[] input, long bytes) {
@@ -379,13 +376,12 @@ class ContainersTest {
   }
 
   private static byte[] zstdWithWindow(int log, byte[] bytes) {
-    return written(
-        out -> {
-          try (var zstd = new ZstdOutputStream(out).setWindowLog(log)) {
-            zstd.write(bytes);
-            zstd.flush();
-          }
-        });
+    return written(out -> {
+      try (var zstd = new ZstdOutputStream(out).setWindowLog(log)) {
+        zstd.write(bytes);
+        zstd.flush();
+      }
+    });
   }
 
   @Test

@@ -160,13 +160,11 @@ class WeewxDatabaseReaderTest {
                     "n,W,1714565100,1,5,4,\\N,\\N",
                     "n,W,1714565400,1,5,5,2,7")
                 .read())
-        .satisfies(
-            all ->
-                assertThat(all.rows().get(2)).startsWith("n/W").contains("air_temperature[Cel]=5"))
-        .satisfies(
-            all ->
-                assertThat(all.batches.get(0).columns())
-                    .allMatch(one -> one.column().kind() == ValueKind.DECIMAL));
+        .satisfies(all ->
+            assertThat(all.rows().get(2)).startsWith("n/W").contains("air_temperature[Cel]=5"))
+        .satisfies(all ->
+            assertThat(all.batches.get(0).columns())
+                .allMatch(one -> one.column().kind() == ValueKind.DECIMAL));
   }
 
   @Test
@@ -242,11 +240,11 @@ class WeewxDatabaseReaderTest {
   void the_extremes_of_a_covered_day_are_read_from_its_daily_table() throws Exception {
     String days =
         """
-   CREATE TABLE archive (dateTime, usUnits, interval, outTemp);
-   INSERT INTO archive VALUES (1714525200, 16, 60, 10.5), (1714694400, 16, 60, 11.5);
-   CREATE TABLE archive_day_outTemp (dateTime, min, max, sumtime);
-   INSERT INTO archive_day_outTemp VALUES (1714521600, -0.3, 22.1, 86400), (1714608000, 5.5, 17.5, 3600);
-   """;
+        CREATE TABLE archive (dateTime, usUnits, interval, outTemp);
+        INSERT INTO archive VALUES (1714525200, 16, 60, 10.5), (1714694400, 16, 60, 11.5);
+        CREATE TABLE archive_day_outTemp (dateTime, min, max, sumtime);
+        INSERT INTO archive_day_outTemp VALUES (1714521600, -0.3, 22.1, 86400), (1714608000, 5.5, 17.5, 3600);
+        """;
     assertThat(read(database(days)).rows())
         .hasSize(3)
         .contains(

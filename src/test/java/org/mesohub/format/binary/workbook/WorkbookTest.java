@@ -140,9 +140,8 @@ public class WorkbookTest {
             List.of("yyyy-mm-dd h:mm:ss.000", "[$-409]m/d/yy\\ h:mm\\ AM/PM;@"),
             NumberFormat.TIME,
             List.of("h:mm AM/PM", "mm:ss.0"));
-    codes.forEach(
-        (format, all) ->
-            all.forEach(code -> assertThat(NumberFormat.of(164, code)).as(code).isEqualTo(format)));
+    codes.forEach((format, all) ->
+        all.forEach(code -> assertThat(NumberFormat.of(164, code)).as(code).isEqualTo(format)));
     assertThat(NumberFormat.of(31, null)).isEqualTo(NumberFormat.DATE);
   }
 

@@ -242,11 +242,10 @@ public class LineProtocolReaderTest {
     var answers =
         input
             .answers()
-            .withStored(
-                (of, column) ->
-                    of.station().isEmpty()
-                        || of.station()
-                            .equals(column.variable().matches("air_.*|.*_total") ? "A" : "B"));
+            .withStored((of, column) ->
+                of.station().isEmpty()
+                    || of.station()
+                        .equals(column.variable().matches("air_.*|.*_total") ? "A" : "B"));
     List<String> rows = cells(new TextInput(input.text(), input.hints(), answers));
     assertThat(rows.get(0)).contains("air_temperature[Cel]=1", "gauge_total[mm]=5");
     assertThat(rows.get(1)).contains("office_temperature[Cel]=1", "amount[mm]=5");

@@ -283,12 +283,11 @@ public class NetcdfReaderTest {
     for (ObservationBatch batch : all.batches) {
       batch
           .stations()
-          .forEach(
-              key -> {
-                stations.add(key.toString());
-                ids.add(key.station());
-                networks.add(key.network());
-              });
+          .forEach(key -> {
+            stations.add(key.toString());
+            ids.add(key.station());
+            networks.add(key.network());
+          });
       for (ColumnVector vector : batch.columns()) {
         for (int row = 0; row < batch.rows(); row++) {
           if (vector.states()[row] > CellState.ABSENT) {

@@ -65,11 +65,10 @@ public class MetarReaderTest {
         .contains("DRCT=missing", "visibility_in_air[m]=800", "air_temperature[Cel]=missing");
     assertThat(all.rejects)
         .singleElement()
-        .satisfies(
-            reject -> {
-              assertThat(reject.string()).isEqualTo("these are words");
-              assertThat(reject.line()).isEqualTo(20);
-            });
+        .satisfies(reject -> {
+          assertThat(reject.string()).isEqualTo("these are words");
+          assertThat(reject.line()).isEqualTo(20);
+        });
   }
 
   /** Reads without the detector. */

@@ -53,18 +53,18 @@ public class NccsvReaderTest {
 
   private static String file(String metadata, String rows) {
     return """
-        *GLOBAL*,Conventions,"COARDS, NCCSV-1.2"
-        network,*DATA_TYPE*,String
-        station,*DATA_TYPE*,String
-        time,*DATA_TYPE*,String
-        time,units,"yyyy-MM-dd'T'HH:mm:ssZ"
-        x,*DATA_TYPE*,double
-        %s
-        *END_METADATA*
-        network,station,time,x
-        %s
-        *END_DATA*
-        """
+    *GLOBAL*,Conventions,"COARDS, NCCSV-1.2"
+    network,*DATA_TYPE*,String
+    station,*DATA_TYPE*,String
+    time,*DATA_TYPE*,String
+    time,units,"yyyy-MM-dd'T'HH:mm:ssZ"
+    x,*DATA_TYPE*,double
+    %s
+    *END_METADATA*
+    network,station,time,x
+    %s
+    *END_DATA*
+    """
         .formatted(metadata, rows.replaceAll("(?m)^", "rt,A,"));
   }
 
@@ -127,11 +127,10 @@ public class NccsvReaderTest {
             "0.5",
             "",
             "2024-05-01T18:00:00")
-        .forEach(
-            (metadata, time) ->
-                assertThat(rows(file(metadata, time + ",1")))
-                    .as(metadata)
-                    .containsExactly("rt/A 2024-05-01T18:00:00Z x[]=1"));
+        .forEach((metadata, time) ->
+            assertThat(rows(file(metadata, time + ",1")))
+                .as(metadata)
+                .containsExactly("rt/A 2024-05-01T18:00:00Z x[]=1"));
 
     SourceHints berlin = SourceHints.NONE.withZone(ZoneId.of("Europe/Berlin"));
     refused(file(denver, "20241221200,1"), berlin, "--zone", "US/Mountain");

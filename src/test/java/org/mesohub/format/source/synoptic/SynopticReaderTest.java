@@ -216,10 +216,9 @@ public class SynopticReaderTest {
 
   @Test
   void answers_without_observations_say_what_synoptic_said() {
-    assertThatThrownBy(
-            () ->
-                Collected.of(
-                    "{\"SUMMARY\":{\"RESPONSE_CODE\":200,\"RESPONSE_MESSAGE\":\"Invalid token\"}}"))
+    assertThatThrownBy(() ->
+            Collected.of(
+                "{\"SUMMARY\":{\"RESPONSE_CODE\":200,\"RESPONSE_MESSAGE\":\"Invalid token\"}}"))
         .hasMessageContaining("Invalid token");
     assertThatThrownBy(() -> Collected.of("{\"a\":1}")).hasMessageContaining("Synoptic");
     assertThatThrownBy(() -> Collected.of(SERIES.substring(0, 700)))

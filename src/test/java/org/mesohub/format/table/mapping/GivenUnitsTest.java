@@ -13,20 +13,20 @@ class GivenUnitsTest {
       delimiter = '|',
       textBlock =
           """
-    english      | air_temperature                       | [degF]
-    english      | wind_speed                            | [mi_i]/h
-    english      | lwe_precipitation_rate                | [in_i]/h
-    english      | lwe_thickness_of_precipitation_amount | [in_i]
-    english      | surface_air_pressure                  | [in_i'Hg]
-    english      | visibility_in_air                     | ''
-    english,kt   | wind_speed_of_gust                    | [kn_i]
-    metric       | wind_speed                            | ''
-    metric,km/h  | wind_speed                            | km/h
-    metric,km/h  | lwe_precipitation_rate                | mm/h
-    degF,mph,in  | lwe_precipitation_rate                | ''
-    degF,mph,in  | surface_air_pressure                  | ''
-    metric,km    | lwe_thickness_of_precipitation_amount | mm
-    """)
+          english      | air_temperature                       | [degF]
+          english      | wind_speed                            | [mi_i]/h
+          english      | lwe_precipitation_rate                | [in_i]/h
+          english      | lwe_thickness_of_precipitation_amount | [in_i]
+          english      | surface_air_pressure                  | [in_i'Hg]
+          english      | visibility_in_air                     | ''
+          english,kt   | wind_speed_of_gust                    | [kn_i]
+          metric       | wind_speed                            | ''
+          metric,km/h  | wind_speed                            | km/h
+          metric,km/h  | lwe_precipitation_rate                | mm/h
+          degF,mph,in  | lwe_precipitation_rate                | ''
+          degF,mph,in  | surface_air_pressure                  | ''
+          metric,km    | lwe_thickness_of_precipitation_amount | mm
+          """)
   void a_unit_of_the_table_applies_only_to_its_kind_of_column(
       String units, String variable, String expected) {
     assertThat(

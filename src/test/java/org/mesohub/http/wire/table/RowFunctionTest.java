@@ -219,9 +219,8 @@ class RowFunctionTest {
   void theWayUnitsAreWrittenChangesNoMean() {
     List<TableColumn> ucum =
         COLUMNS.stream()
-            .map(
-                column ->
-                    column.quantity() == null ? column : column.withUnits(column.quantity().unit()))
+            .map(column ->
+                column.quantity() == null ? column : column.withUnits(column.quantity().unit()))
             .toList();
     RowFunction mean = RowFunctions.of("orderByMean", ucum, List.of("station"));
     mean.add(rows(List.of(new Row("A", 0, 340, 1), new Row("A", 0, 10, 1))));

@@ -275,25 +275,21 @@ class FetcherTest {
     NetClient client = vertx.createNetClient();
     return vertx
         .createHttpServer()
-        .requestHandler(
-            request -> {
-              if (!"Basic bWU6cHc=".equals(request.getHeader("Proxy-Authorization"))) {
-                request
-                    .response()
-                    .setStatusCode(407)
-                    .putHeader("Proxy-Authenticate", "Basic realm=\"x\"")
-                    .end();
-                return;
-              }
-              request.pause();
-              client
-                  .connect(port, "127.0.0.1")
-                  .compose(
-                      out ->
-                          request
-                              .toNetSocket()
-                              .compose(in -> Future.all(in.pipeTo(out), out.pipeTo(in))));
-            })
+        .requestHandler(request -> {
+          if (!"Basic bWU6cHc=".equals(request.getHeader("Proxy-Authorization"))) {
+            request
+                .response()
+                .setStatusCode(407)
+                .putHeader("Proxy-Authenticate", "Basic realm=\"x\"")
+                .end();
+            return;
+          }
+          request.pause();
+          client
+              .connect(port, "127.0.0.1")
+              .compose(out ->
+                  request.toNetSocket().compose(in -> Future.all(in.pipeTo(out), out.pipeTo(in))));
+        })
         .listen(0, "127.0.0.1")
         .await()
         .actualPort();
@@ -326,15 +322,14 @@ class FetcherTest {
   private String getRaw(String response) throws Exception {
     try (var listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       var answered =
-          new FutureTask<>(
-              () -> {
-                try (Socket socket = listener.accept()) {
-                  var request = new Scanner(socket.getInputStream(), StandardCharsets.UTF_8);
-                  request.findWithinHorizon("\r\n\r\n", 0);
-                  socket.getOutputStream().write(response.getBytes(StandardCharsets.UTF_8));
-                  return true;
-                }
-              });
+          new FutureTask<>(() -> {
+            try (Socket socket = listener.accept()) {
+              var request = new Scanner(socket.getInputStream(), StandardCharsets.UTF_8);
+              request.findWithinHorizon("\r\n\r\n", 0);
+              socket.getOutputStream().write(response.getBytes(StandardCharsets.UTF_8));
+              return true;
+            }
+          });
       new Thread(answered).start();
       String body = get("http://127.0.0.1:" + listener.getLocalPort() + "/a");
       answered.get();

@@ -186,17 +186,12 @@ class FollowerTest {
     """
             .formatted(name, unit)
         + IntStream.range(from, to)
-            .mapToObj(
-                i ->
-                    "\"%s\",%d,%d.5\n"
-                        .formatted(
-                            START
-                                .plusSeconds(600L * i)
-                                .toString()
-                                .replace('T', ' ')
-                                .replace("Z", ""),
-                            i,
-                            i % 40))
+            .mapToObj(i ->
+                "\"%s\",%d,%d.5\n"
+                    .formatted(
+                        START.plusSeconds(600L * i).toString().replace('T', ' ').replace("Z", ""),
+                        i,
+                        i % 40))
             .collect(Collectors.joining());
   }
 

@@ -60,10 +60,9 @@ class SucceededLeaderTest {
     assertThatThrownBy(() -> world.put(FIFTY))
         .hasCauseInstanceOf(LogException.class)
         .hasMessageContaining("nothing was stored")
-        .satisfies(
-            failure ->
-                assertThat(((LogException) failure.getCause()).reason())
-                    .isEqualTo(LogException.Reason.NOT_LEADER));
+        .satisfies(failure ->
+            assertThat(((LogException) failure.getCause()).reason())
+                .isEqualTo(LogException.Reason.NOT_LEADER));
   }
 
   @Test

@@ -42,13 +42,12 @@ class ParseGuardTest {
 
   @Test
   void work_that_yields_rows_is_unlimited_and_sliced() {
-    read(
-        () -> {
-          for (int batch = 0; batch < 100; batch++) {
-            work(ParseGuard.NO_PROGRESS_NANOS, ParseGuard.NO_PROGRESS_BYTES);
-            guard.batch(ROW);
-          }
-        });
+    read(() -> {
+      for (int batch = 0; batch < 100; batch++) {
+        work(ParseGuard.NO_PROGRESS_NANOS, ParseGuard.NO_PROGRESS_BYTES);
+        guard.batch(ROW);
+      }
+    });
     assertThat(yields).isEqualTo(100);
   }
 
@@ -64,14 +63,12 @@ class ParseGuardTest {
   void rejected_rows_do_not_extend_the_cpu_time() {
     guard.received(1_000_000);
     nanosPerReading = 1_000_000_000;
-    assertThatThrownBy(
-            () ->
-                read(
-                    () -> {
-                      for (int line = 1; line < 10_000; line++) {
-                        guard.reject(new Reject(line, "no time", new byte[0]));
-                      }
-                    }))
+    assertThatThrownBy(() ->
+            read(() -> {
+              for (int line = 1; line < 10_000; line++) {
+                guard.reject(new Reject(line, "no time", new byte[0]));
+              }
+            }))
         .hasMessageContaining("took 31 s of CPU time without yielding rows");
   }
 
@@ -95,18 +92,16 @@ class ParseGuardTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void a_reader_can_neither_swallow_nor_replace_an_abort(boolean replaces) {
-    assertThatThrownBy(
-            () ->
-                read(
-                    () -> {
-                      try {
-                        work(0, ParseGuard.NO_PROGRESS_BYTES + 1);
-                      } catch (RuntimeException e) {
-                        if (replaces) {
-                          throw new FormatException("the file is damaged", 0);
-                        }
-                      }
-                    }))
+    assertThatThrownBy(() ->
+            read(() -> {
+              try {
+                work(0, ParseGuard.NO_PROGRESS_BYTES + 1);
+              } catch (RuntimeException e) {
+                if (replaces) {
+                  throw new FormatException("the file is damaged", 0);
+                }
+              }
+            }))
         .hasMessageContaining("without yielding rows");
   }
 
@@ -130,14 +125,13 @@ class ParseGuardTest {
             guard.cancel();
           }
         };
-    assertThatThrownBy(
-            () ->
-                read(
-                    leaveAtThirdSlice,
-                    () -> {
-                      reader.feed(packed.toByteArray(), 0, packed.size());
-                      reader.finish();
-                    }))
+    assertThatThrownBy(() ->
+            read(
+                leaveAtThirdSlice,
+                () -> {
+                  reader.feed(packed.toByteArray(), 0, packed.size());
+                  reader.finish();
+                }))
         .hasMessageContaining("cancelled");
     assertThat(yields).isEqualTo(3);
   }

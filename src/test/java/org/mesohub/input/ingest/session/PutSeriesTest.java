@@ -91,15 +91,13 @@ class PutSeriesTest {
               Withdrawals.NONE);
       PutInfo info = info(null, Integer.toString(file), "");
       turn.offer(info, rows, sometimes() ? null : PutFootprint.of(info, rows))
-          .whenComplete(
-              (shared, failure) ->
-                  steps.add(
-                      () -> {
-                        if (failure == null && shared.isEmpty()) {
-                          commits.add(List.of(file));
-                        }
-                        answer(turn, failure == null);
-                      }));
+          .whenComplete((shared, failure) ->
+              steps.add(() -> {
+                if (failure == null && shared.isEmpty()) {
+                  commits.add(List.of(file));
+                }
+                answer(turn, failure == null);
+              }));
     }
 
     void answer(PutSeries.Ticket turn, boolean stored) {
@@ -118,21 +116,18 @@ class PutSeriesTest {
           .doesNotHaveDuplicates()
           .hasSizeLessThanOrEqualTo(GROUP_ROWS_MAX);
       var done = new CompletableFuture<Boolean>();
-      steps.add(
-          () -> {
-            if (sometimes()) {
-              done.complete(false);
-            } else if (sometimes()) {
-              done.completeExceptionally(new IllegalStateException("the store failed"));
-            } else {
-              commits.add(
-                  jobs.stream()
-                      .map(job -> Integer.valueOf(job.info().options().source()))
-                      .toList());
-              jobs.forEach(job -> job.done().complete(OUTCOME));
-              done.complete(true);
-            }
-          });
+      steps.add(() -> {
+        if (sometimes()) {
+          done.complete(false);
+        } else if (sometimes()) {
+          done.completeExceptionally(new IllegalStateException("the store failed"));
+        } else {
+          commits.add(
+              jobs.stream().map(job -> Integer.valueOf(job.info().options().source())).toList());
+          jobs.forEach(job -> job.done().complete(OUTCOME));
+          done.complete(true);
+        }
+      });
       return done;
     }
 

@@ -358,9 +358,8 @@ class WithdrawalTest {
           String key = station + " " + time;
           if (rows.putIfAbsent(key, row(station, time, cells)) == null
               && (last || !source.equals("file"))) {
-            cells.forEach(
-                (column, value) ->
-                    expected.computeIfAbsent(key, k -> new TreeMap<>()).put(column, "" + value));
+            cells.forEach((column, value) ->
+                expected.computeIfAbsent(key, k -> new TreeMap<>()).put(column, "" + value));
           }
         }
         ObservationBatch[] batches = rows.values().toArray(ObservationBatch[]::new);
@@ -470,16 +469,15 @@ class WithdrawalTest {
   private static ObservationBatch row(String station, long time, Map<Column, Object> cells) {
     var builder = new BatchBuilder(1);
     builder.addRow(builder.station(new StationKey("1", station)), time);
-    cells.forEach(
-        (column, value) -> {
-          if (value == MISSING) {
-            builder.missing(builder.column(column));
-          } else if (column.kind() == ValueKind.TEXT) {
-            builder.text(builder.column(column), value.toString());
-          } else {
-            builder.decimal(builder.column(column), (Integer) value, 0);
-          }
-        });
+    cells.forEach((column, value) -> {
+      if (value == MISSING) {
+        builder.missing(builder.column(column));
+      } else if (column.kind() == ValueKind.TEXT) {
+        builder.text(builder.column(column), value.toString());
+      } else {
+        builder.decimal(builder.column(column), (Integer) value, 0);
+      }
+    });
     return builder.build();
   }
 

@@ -76,11 +76,8 @@ class ListDiffTest {
   }
 
   private static Description random(Random random) {
-    return Description.from(
-        field ->
-            field.compareTo(Field.NAME) > 0 || random.nextInt(3) == 0
-                ? ""
-                : "" + random.nextInt(2));
+    return Description.from(field ->
+        field.compareTo(Field.NAME) > 0 || random.nextInt(3) == 0 ? "" : "" + random.nextInt(2));
   }
 
   private PutOutcome put(List<Edit> list) {
@@ -132,13 +129,11 @@ class ListDiffTest {
             .as("round %d", round)
             .isEqualTo(counts);
       }
-      oracle.forEach(
-          (key, own) -> {
-            var twin = new StationKey(key.network().equals("net") ? "NET" : "net", key.station());
-            assertThat(described().history(key))
-                .isEqualTo(
-                    RecordHistory.of(own.orElse(oracle.getOrDefault(twin, Description.NONE))));
-          });
+      oracle.forEach((key, own) -> {
+        var twin = new StationKey(key.network().equals("net") ? "NET" : "net", key.station());
+        assertThat(described().history(key))
+            .isEqualTo(RecordHistory.of(own.orElse(oracle.getOrDefault(twin, Description.NONE))));
+      });
     }
   }
 
@@ -149,17 +144,16 @@ class ListDiffTest {
     var delta = StationsDelta.newBuilder();
     world.state().stationPages().forEach(id -> delta.addBasis(ByteString.copyFrom(id.hash())));
     assertThat(
-            writer.propose(
-                upload -> {
-                  StationPages.encode(descriptions)
-                      .forEach(
-                          page -> delta.addPages(ByteString.copyFrom(upload.addPage(page).hash())));
-                  return Entry.newBuilder()
-                      .setCommitRows(
-                          CommitRows.newBuilder()
-                              .setCondemnEpoch(world.state().condemnEpoch())
-                              .setStations(delta));
-                }))
+            writer.propose(upload -> {
+              StationPages.encode(descriptions)
+                  .forEach(
+                      page -> delta.addPages(ByteString.copyFrom(upload.addPage(page).hash())));
+              return Entry.newBuilder()
+                  .setCommitRows(
+                      CommitRows.newBuilder()
+                          .setCondemnEpoch(world.state().condemnEpoch())
+                          .setStations(delta));
+            }))
         .isNotNull();
   }
 

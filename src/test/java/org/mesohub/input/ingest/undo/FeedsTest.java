@@ -33,12 +33,11 @@ class FeedsTest {
     var record = CommitRecord.newBuilder().setKind(kind).setPrincipal(principal).addPuts(put);
     List<CommitRecord> records =
         IntStream.range(0, count)
-            .mapToObj(
-                i ->
-                    record
-                        .setSource(source.replace("#", "" + i))
-                        .setTimeUs(TimeUnit.MINUTES.toMicros(i * minutes))
-                        .build())
+            .mapToObj(i ->
+                record
+                    .setSource(source.replace("#", "" + i))
+                    .setTimeUs(TimeUnit.MINUTES.toMicros(i * minutes))
+                    .build())
             .toList();
 
     assertThat(new Feeds(records.stream()).made(records.get(0), put)).isEqualTo(isFeed);

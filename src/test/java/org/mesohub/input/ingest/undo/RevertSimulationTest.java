@@ -144,10 +144,9 @@ class RevertSimulationTest {
       Map<Column, String> stored = oracle.rows().getOrDefault(key, Map.of());
       cells
           .entrySet()
-          .removeIf(
-              cell ->
-                  !said.add(List.of(source, key, cell.getKey(), cell.getValue()))
-                      && !cell.getValue().equals(stored.get(cell.getKey())));
+          .removeIf(cell ->
+              !said.add(List.of(source, key, cell.getKey(), cell.getValue()))
+                  && !cell.getValue().equals(stored.get(cell.getKey())));
       return cells;
     }
 

@@ -47,10 +47,9 @@ final class UndoOracle<K, C> {
   boolean isStored(Map<K, Map<C, String>> rows) {
     Map<K, Map<C, String>> stored = rows();
     return rows.entrySet().stream()
-        .allMatch(
-            row ->
-                stored.containsKey(row.getKey())
-                    && stored.get(row.getKey()).entrySet().containsAll(row.getValue().entrySet()));
+        .allMatch(row ->
+            stored.containsKey(row.getKey())
+                && stored.get(row.getKey()).entrySet().containsAll(row.getValue().entrySet()));
   }
 
   void delete(long commit, Predicate<K> keys) {
@@ -76,15 +75,14 @@ final class UndoOracle<K, C> {
     Map<K, Map<C, String>> rows = new HashMap<>();
     for (Event<K, C> event : inEffect()) {
       rows.keySet().removeIf(event.deleted);
-      event.written.forEach(
-          (key, cells) -> {
-            Map<C, String> row = rows.computeIfAbsent(key, added -> new HashMap<>());
-            if (temperatures.stream().anyMatch(cells::containsKey)) {
-              row.keySet().removeAll(temperatures);
-              row.remove(flags);
-            }
-            row.putAll(cells);
-          });
+      event.written.forEach((key, cells) -> {
+        Map<C, String> row = rows.computeIfAbsent(key, added -> new HashMap<>());
+        if (temperatures.stream().anyMatch(cells::containsKey)) {
+          row.keySet().removeAll(temperatures);
+          row.remove(flags);
+        }
+        row.putAll(cells);
+      });
     }
     return rows;
   }

@@ -92,10 +92,9 @@ final class UndoWorld implements AutoCloseable {
     CompletableFuture<Boolean> held = world.committer.exclusively(queued::join);
     List<CompletableFuture<PutOutcome>> outcomes =
         group.stream()
-            .map(
-                rows ->
-                    world.committer.put(
-                        info(source, "test"), new PutRows.Few(batch(rows), Withdrawals.NONE), null))
+            .map(rows ->
+                world.committer.put(
+                    info(source, "test"), new PutRows.Few(batch(rows), Withdrawals.NONE), null))
             .toList();
     queued.complete(true);
     held.join();
@@ -121,20 +120,18 @@ final class UndoWorld implements AutoCloseable {
 
   private static ObservationBatch batch(Map<RowKey, Map<Column, String>> rows) {
     var batch = new BatchBuilder(16);
-    rows.forEach(
-        (key, cells) -> {
-          batch.addRow(batch.station(key.station()), key.timeMicros());
-          cells.forEach(
-              (column, value) -> {
-                if (value.equals(MISSING)) {
-                  batch.missing(batch.column(column));
-                } else if (column.kind() == ValueKind.TEXT) {
-                  batch.text(batch.column(column), value);
-                } else {
-                  batch.decimal(batch.column(column), Long.parseLong(value), 0);
-                }
-              });
-        });
+    rows.forEach((key, cells) -> {
+      batch.addRow(batch.station(key.station()), key.timeMicros());
+      cells.forEach((column, value) -> {
+        if (value.equals(MISSING)) {
+          batch.missing(batch.column(column));
+        } else if (column.kind() == ValueKind.TEXT) {
+          batch.text(batch.column(column), value);
+        } else {
+          batch.decimal(batch.column(column), Long.parseLong(value), 0);
+        }
+      });
+    });
     return batch.build();
   }
 
@@ -152,17 +149,16 @@ final class UndoWorld implements AutoCloseable {
   void compact() {
     state()
         .days()
-        .forEach(
-            (day, entry) -> {
-              RunUpload upload = upload();
-              try (VersionCursor kept =
-                  world.engine.keptVersions(state(), new TreeMap<>(Map.of(day, entry.runs())))) {
-                for (VersionBatch batch = kept.next(); batch != null; batch = kept.next()) {
-                  upload.add(batch);
-                }
-              }
-              replace(day, upload.finish(0));
-            });
+        .forEach((day, entry) -> {
+          RunUpload upload = upload();
+          try (VersionCursor kept =
+              world.engine.keptVersions(state(), new TreeMap<>(Map.of(day, entry.runs())))) {
+            for (VersionBatch batch = kept.next(); batch != null; batch = kept.next()) {
+              upload.add(batch);
+            }
+          }
+          replace(day, upload.finish(0));
+        });
   }
 
   /** Without an output, drops the day as retention does. */

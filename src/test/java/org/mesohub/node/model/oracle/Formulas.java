@@ -72,10 +72,8 @@ public final class Formulas {
       Key own = gauges.get(i);
       if (between > 0
           && gauges.subList(i + 1, i + 1 + between).stream()
-              .allMatch(
-                  other ->
-                      Comparator.comparingInt(Key::slot).thenComparing(Key::id).compare(own, other)
-                          < 0)
+              .allMatch(other ->
+                  Comparator.comparingInt(Key::slot).thenComparing(Key::id).compare(own, other) < 0)
           && Set.copyOf(gauges.subList(i + 1, i + 1 + between)).size() == between) {
         i += between;
       }

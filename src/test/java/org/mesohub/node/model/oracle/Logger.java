@@ -85,15 +85,14 @@ public final class Logger {
     if (!changes) {
       // A file that is put twice does not confirm itself.
       said.entrySet()
-          .removeIf(
-              cell ->
-                  slots
-                      .get(cell.getKey())
-                      .shown
-                      .orElseThrow()
-                      .what
-                      .source
-                      .equals(cell.getValue().source));
+          .removeIf(cell ->
+              slots
+                  .get(cell.getKey())
+                  .shown
+                  .orElseThrow()
+                  .what
+                  .source
+                  .equals(cell.getValue().source));
     }
     byStep.put(step, new Put(said));
     return changes;
@@ -145,9 +144,8 @@ public final class Logger {
         put.cells.forEach(
             (at, what) -> say(slots.computeIfAbsent(at, added -> new Slot()), what, step));
       } else if (byStep.get(step) instanceof Deletion deletion) {
-        slots.forEach(
-            (at, slot) ->
-                slot.shown = slot.shown.filter(any -> at < deletion.from || at >= deletion.to));
+        slots.forEach((at, slot) ->
+            slot.shown = slot.shown.filter(any -> at < deletion.from || at >= deletion.to));
       }
     }
     return slots;

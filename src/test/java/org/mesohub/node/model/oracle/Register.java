@@ -89,9 +89,8 @@ public final class Register {
   /** Applies a dated line of a list. */
   public void list(String id, Span span, Place place) {
     listed(id)
-        .add(
-            slots ->
-                slots.subList(span.from(), span.to()).replaceAll(known -> known.withPlace(place)));
+        .add(slots ->
+            slots.subList(span.from(), span.to()).replaceAll(known -> known.withPlace(place)));
   }
 
   /** Applies an undated line of a list, which only fills in a field that varies over time. */

@@ -35,30 +35,27 @@ public final class Station {
     this.records = register.records(id).whole().bySlot();
     var rivals = new TreeMap<Integer, Map<Writes.Cell, Writes.Version>>();
     var newest = new TreeMap<Integer, Map<Variable, Writes.Version>>();
-    stored.forEach(
-        (cell, version) -> {
-          if (entry.keys.contains(cell.key())) {
-            rivals.computeIfAbsent(cell.key().slot(), absent -> new HashMap<>()).put(cell, version);
-            newest
-                .computeIfAbsent(cell.key().slot(), absent -> new TreeMap<>())
-                .merge(cell.variable(), version, Station::later);
-          }
-        });
+    stored.forEach((cell, version) -> {
+      if (entry.keys.contains(cell.key())) {
+        rivals.computeIfAbsent(cell.key().slot(), absent -> new HashMap<>()).put(cell, version);
+        newest
+            .computeIfAbsent(cell.key().slot(), absent -> new TreeMap<>())
+            .merge(cell.variable(), version, Station::later);
+      }
+    });
     newest.forEach((slot, versions) -> reported.put(slot, Place.of(values(versions))));
     reported.values().removeIf(Objects::isNull);
     if (!reported.isEmpty()) {
       var byId = new HashMap<Key, Map<Variable, Double>>();
       rivals
           .get(reported.lastKey())
-          .forEach(
-              (cell, version) ->
-                  byId.computeIfAbsent(cell.key(), absent -> new HashMap<>())
-                      .put(cell.variable(), version.value()));
+          .forEach((cell, version) ->
+              byId.computeIfAbsent(cell.key(), absent -> new HashMap<>())
+                  .put(cell.variable(), version.value()));
       byId.values().stream().map(Place::of).filter(Objects::nonNull).forEach(lastReported::add);
     }
-    newest.forEach(
-        (slot, versions) ->
-            rows.add(row(slot, versions, preferringGood(versions, rivals.get(slot)))));
+    newest.forEach((slot, versions) ->
+        rows.add(row(slot, versions, preferringGood(versions, rivals.get(slot)))));
   }
 
   /** The current id. */
@@ -192,12 +189,11 @@ public final class Station {
   private Map<Variable, Writes.Version> preferringGood(
       Map<Variable, Writes.Version> newest, Map<Writes.Cell, Writes.Version> all) {
     var good = new TreeMap<Variable, Writes.Version>();
-    all.forEach(
-        (cell, version) -> {
-          if (!isBad(version, cell.variable(), all.get(new Writes.Cell(cell.key(), SPEED)))) {
-            good.merge(cell.variable(), version, Station::later);
-          }
-        });
+    all.forEach((cell, version) -> {
+      if (!isBad(version, cell.variable(), all.get(new Writes.Cell(cell.key(), SPEED)))) {
+        good.merge(cell.variable(), version, Station::later);
+      }
+    });
     newest.forEach(good::putIfAbsent);
     return good;
   }
@@ -222,12 +218,11 @@ public final class Station {
 
   private Map<Variable, Double> reviewed(int slot, Map<Variable, Writes.Version> versions) {
     Map<Variable, Double> values = values(versions);
-    versions.forEach(
-        (variable, version) -> {
-          if (!Row.isCalm(versions) || (variable != SPEED && variable != DIRECTION)) {
-            values.put(variable, adjusted(version.key(), variable, version.value()));
-          }
-        });
+    versions.forEach((variable, version) -> {
+      if (!Row.isCalm(versions) || (variable != SPEED && variable != DIRECTION)) {
+        values.put(variable, adjusted(version.key(), variable, version.value()));
+      }
+    });
     if (reported.containsKey(slot)) {
       values.putAll(afterMoves(slot, reported.get(slot)).cells());
     }
@@ -250,10 +245,9 @@ public final class Station {
   /** The slots at which the rows show a new place. */
   private List<Integer> arrivals() {
     return reported.keySet().stream()
-        .filter(
-            slot ->
-                reported.lowerKey(slot) == null
-                    || !reported.lowerEntry(slot).getValue().equals(reported.get(slot)))
+        .filter(slot ->
+            reported.lowerKey(slot) == null
+                || !reported.lowerEntry(slot).getValue().equals(reported.get(slot)))
         .toList();
   }
 

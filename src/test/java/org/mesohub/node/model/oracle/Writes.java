@@ -44,11 +44,10 @@ public final class Writes {
     repeated.removeIf(cell -> !has(stored, cell, cells.get(cell)));
     // Under the current id, a put also changes the values that reads take from another id.
     for (Row row : station.rows()) {
-      repeated.removeIf(
-          cell ->
-              cell.key.equals(new Key(station.id(), row.slot()))
-                  && station.keys(Span.ALWAYS).contains(cell.key)
-                  && !cells.get(cell).equals(row.raw().get(cell.variable)));
+      repeated.removeIf(cell ->
+          cell.key.equals(new Key(station.id(), row.slot()))
+              && station.keys(Span.ALWAYS).contains(cell.key)
+              && !cells.get(cell).equals(row.raw().get(cell.variable)));
     }
     if (repeated.size() == cells.size()) {
       return false;
@@ -111,13 +110,12 @@ public final class Writes {
     List<Integer> inForce = inForce();
     for (int step : inForce) {
       if (byStep.get(step) instanceof Put put) {
-        put.cells.forEach(
-            (cell, value) -> {
-              Integer repeated = put.repeated.get(cell);
-              if (repeated == null || !inForce.contains(repeated) || !has(stored, cell, value)) {
-                stored.put(cell, new Version(cell.key, value, step));
-              }
-            });
+        put.cells.forEach((cell, value) -> {
+          Integer repeated = put.repeated.get(cell);
+          if (repeated == null || !inForce.contains(repeated) || !has(stored, cell, value)) {
+            stored.put(cell, new Version(cell.key, value, step));
+          }
+        });
       } else if (byStep.get(step) instanceof Deletion deletion) {
         stored.keySet().removeIf(cell -> deletion.keys.contains(cell.key));
       }

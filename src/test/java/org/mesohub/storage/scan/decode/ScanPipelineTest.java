@@ -40,15 +40,14 @@ class ScanPipelineTest {
   private ScanPipeline<Integer> pipeline(int works, Executor executor, int lookAhead) {
     List<ScanTask> list =
         IntStream.range(0, works)
-            .mapToObj(
-                i ->
-                    new ScanTask(
-                        () -> {
-                          started.incrementAndGet();
-                          return () -> null;
-                        },
-                        i % 5 != 4,
-                        List.of(ChunkId.of(new byte[] {(byte) i}))))
+            .mapToObj(i ->
+                new ScanTask(
+                    () -> {
+                      started.incrementAndGet();
+                      return () -> null;
+                    },
+                    i % 5 != 4,
+                    List.of(ChunkId.of(new byte[] {(byte) i}))))
             .toList();
     var number = new AtomicInteger();
     return new ScanPipeline<>(

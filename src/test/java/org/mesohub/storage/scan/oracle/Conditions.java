@@ -24,12 +24,11 @@ final class Conditions {
     Channel named = Dictionary.named(condition.name());
     String unit = condition.unit().isEmpty() ? named.unit() : Dictionary.unitCode(condition.unit());
     return row.cells().entrySet().stream()
-        .anyMatch(
-            cell ->
-                cell.getKey().variable().equals(named.variable())
-                    && (named.seconds() == 0 || cell.getKey().seconds() == named.seconds())
-                    && !cell.getValue().equals(Channel.MISSING)
-                    && satisfies(cell.getValue(), cell.getKey().unit(), unit, condition));
+        .anyMatch(cell ->
+            cell.getKey().variable().equals(named.variable())
+                && (named.seconds() == 0 || cell.getKey().seconds() == named.seconds())
+                && !cell.getValue().equals(Channel.MISSING)
+                && satisfies(cell.getValue(), cell.getKey().unit(), unit, condition));
   }
 
   private static boolean satisfies(Object cell, String from, String to, Condition condition) {

@@ -166,9 +166,8 @@ public final class QueryOracle {
     }
     if (request.quality() == Request.Quality.REMOVE) {
       // A row that has lost all its measurements gives way to the latest one that has some.
-      latest.replaceAll(
-          (station, row) ->
-              hasMeasurement(row, request) ? measured.getOrDefault(station, row) : row);
+      latest.replaceAll((station, row) ->
+          hasMeasurement(row, request) ? measured.getOrDefault(station, row) : row);
     }
     return project(List.copyOf(latest.values()), request);
   }
@@ -206,14 +205,13 @@ public final class QueryOracle {
         if (!rival.key().equals(version.key())) {
           rival
               .cells()
-              .forEach(
-                  (column, cell) -> {
-                    if (!cell.equals(Channel.MISSING)
-                        && isRemoved(version, column, request)
-                        && !isRemoved(rival, column, request)) {
-                      own.keySet().removeIf(column::replaces);
-                    }
-                  });
+              .forEach((column, cell) -> {
+                if (!cell.equals(Channel.MISSING)
+                    && isRemoved(version, column, request)
+                    && !isRemoved(rival, column, request)) {
+                  own.keySet().removeIf(column::replaces);
+                }
+              });
         }
       }
       Row.lay(own, cells);
@@ -257,19 +255,18 @@ public final class QueryOracle {
     var cells = new HashMap<Channel, Object>();
     var failed = new ArrayList<String>();
     var adjusted = new ArrayList<String>();
-    shown.forEach(
-        (column, target) -> {
-          Object cell = review.row().cells().get(column);
-          if (cell != null && cells.getOrDefault(target, Channel.MISSING).equals(Channel.MISSING)) {
-            cells.put(target, Dictionary.convert(cell, column.unit(), target.unit()));
-          }
-          if (marks && review.failed().containsKey(column)) {
-            failed.add(Dictionary.label(target) + ":" + review.failed().get(column));
-          }
-          if (review.adjusted().contains(column)) {
-            adjusted.add(Dictionary.label(target));
-          }
-        });
+    shown.forEach((column, target) -> {
+      Object cell = review.row().cells().get(column);
+      if (cell != null && cells.getOrDefault(target, Channel.MISSING).equals(Channel.MISSING)) {
+        cells.put(target, Dictionary.convert(cell, column.unit(), target.unit()));
+      }
+      if (marks && review.failed().containsKey(column)) {
+        failed.add(Dictionary.label(target) + ":" + review.failed().get(column));
+      }
+      if (review.adjusted().contains(column)) {
+        adjusted.add(Dictionary.label(target));
+      }
+    });
     putWords(cells, Dictionary.FAILED_CHECKS, failed);
     putWords(cells, Dictionary.ADJUSTED, adjusted);
     return cells;

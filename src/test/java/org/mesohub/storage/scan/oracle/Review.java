@@ -31,12 +31,11 @@ record Review(Row row, Map<Channel, String> failed, Set<Channel> adjusted) {
     var review = new Review(row.with(new HashMap<>(row.cells())), new HashMap<>(), new HashSet<>());
     boolean hasRules = request.rules() != Rules.RAW && !request.history();
     row.cells()
-        .forEach(
-            (column, cell) -> {
-              if (!column.isText() && !cell.equals(Channel.MISSING)) {
-                review.apply(column, hasRules ? rules.apply(column) : List.of(), request);
-              }
-            });
+        .forEach((column, cell) -> {
+          if (!column.isText() && !cell.equals(Channel.MISSING)) {
+            review.apply(column, hasRules ? rules.apply(column) : List.of(), request);
+          }
+        });
     return review;
   }
 

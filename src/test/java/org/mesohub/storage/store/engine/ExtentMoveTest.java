@@ -62,9 +62,8 @@ class ExtentMoveTest {
       throws IOException {
     Path crashed = Files.write(folder.resolve("crashed.mv"), image);
     try (MVStore store = new MVStore.Builder().fileName(crashed.toString()).readOnly().open()) {
-      committed.forEach(
-          (name, value) ->
-              assertThat(store.<Integer, byte[]>openMap(name).get(0)).as(where).isEqualTo(value));
+      committed.forEach((name, value) ->
+          assertThat(store.<Integer, byte[]>openMap(name).get(0)).as(where).isEqualTo(value));
     }
   }
 

@@ -25,11 +25,10 @@ class SyncBatcherTest {
       CountDownLatch release = new CountDownLatch(1);
       map.put(0, "x");
       commits.beginWrite();
-      commits.finishWrite(
-          failure -> {
-            committed.countDown();
-            awaitQuietly(release);
-          });
+      commits.finishWrite(failure -> {
+        committed.countDown();
+        awaitQuietly(release);
+      });
       committed.await();
       CountDownLatch others = new CountDownLatch(10);
       for (int i = 1; i <= 10; i++) {
@@ -59,11 +58,10 @@ class SyncBatcherTest {
         assertThat(store.tryCommit()).as("round %d", round).isPositive();
         AtomicLong savedWhenDurable = new AtomicLong();
         CountDownLatch answered = new CountDownLatch(1);
-        commits.whenDurable(
-            failure -> {
-              savedWhenDurable.set(SlowFilePath.writes());
-              answered.countDown();
-            });
+        commits.whenDurable(failure -> {
+          savedWhenDurable.set(SlowFilePath.writes());
+          answered.countDown();
+        });
         answered.await();
         assertThat(savedWhenDurable.get()).as("round %d", round).isGreaterThan(saved);
       }
@@ -74,10 +72,9 @@ class SyncBatcherTest {
   void goesOnAfterAnAnswerThatFailsWhateverTheFailure() throws Exception {
     try (MVStore store = MVStore.open(folder.resolve("s.mv").toString());
         SyncBatcher commits = new SyncBatcher(store)) {
-      commits.whenDurable(
-          failure -> {
-            throw new OutOfMemoryError("in a test");
-          });
+      commits.whenDurable(failure -> {
+        throw new OutOfMemoryError("in a test");
+      });
       CountDownLatch answered = new CountDownLatch(1);
       commits.whenDurable(failure -> answered.countDown());
       assertThat(answered.await(1, TimeUnit.MINUTES)).isTrue();
@@ -91,11 +88,10 @@ class SyncBatcherTest {
     CountDownLatch answered = new CountDownLatch(1);
     try (SyncBatcher commits = new SyncBatcher(store)) {
       store.closeImmediately();
-      commits.whenDurable(
-          cause -> {
-            failure.set(cause);
-            answered.countDown();
-          });
+      commits.whenDurable(cause -> {
+        failure.set(cause);
+        answered.countDown();
+      });
       answered.await();
     }
     assertThat(failure.get()).isNotNull();

@@ -170,14 +170,12 @@ class BulkheadTest {
     Context context = vertx.getOrCreateContext();
     Promise<Void> done = Promise.promise();
     AtomicReference<Context> seen = new AtomicReference<>();
-    context.runOnContext(
-        begin ->
-            gate.run("it", elsewhere::future)
-                .onComplete(
-                    ended -> {
-                      seen.set(Vertx.currentContext());
-                      done.complete();
-                    }));
+    context.runOnContext(begin ->
+        gate.run("it", elsewhere::future)
+            .onComplete(ended -> {
+              seen.set(Vertx.currentContext());
+              done.complete();
+            }));
     vertx.setTimer(5, fired -> elsewhere.complete("x"));
     await(done.future());
     assertThat(seen.get()).isSameAs(context);

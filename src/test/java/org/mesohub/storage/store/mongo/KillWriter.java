@@ -26,11 +26,10 @@ final class KillWriter {
   @SuppressWarnings("SystemOut")
   public static void main(String[] args) throws Exception {
     // A writer that fails ends at once, so that whoever reads its output does not wait for ever.
-    Thread.setDefaultUncaughtExceptionHandler(
-        (thread, failure) -> {
-          failure.printStackTrace();
-          Runtime.getRuntime().halt(1);
-        });
+    Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
+      failure.printStackTrace();
+      Runtime.getRuntime().halt(1);
+    });
     Random random = new Random(Long.parseLong(args[1]));
     EmbeddedMongo mongo = EmbeddedMongo.open(Path.of(args[0]), 0);
     Vertx vertx = Vertx.vertx();
@@ -39,12 +38,11 @@ final class KillWriter {
             MongoOptions.of(mongo.connectionString()), mongo, Future::succeededFuture);
     await(vertx.deployVerticle(verticle));
     Thread compactor =
-        new Thread(
-            () -> {
-              while (true) {
-                mongo.compact(Duration.ofMillis(500));
-              }
-            });
+        new Thread(() -> {
+          while (true) {
+            mongo.compact(Duration.ofMillis(500));
+          }
+        });
     compactor.setDaemon(true);
     compactor.start();
     while (true) {

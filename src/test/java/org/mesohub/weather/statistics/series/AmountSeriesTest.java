@@ -147,18 +147,16 @@ class AmountSeriesTest {
           ((AmountSeries) series).isTooCoarse(),
           Stream.generate(series.finish())
               .takeWhile(Objects::nonNull)
-              .flatMap(
-                  part ->
-                      IntStream.range(0, part.size())
-                          .mapToObj(
-                              row ->
-                                  List.of(
-                                      part.period(row),
-                                      Arrays.stream(part.values(row, new double[part.width()]))
-                                          .boxed()
-                                          .toList(),
-                                      part.coverage(row),
-                                      part.basis(row))))
+              .flatMap(part ->
+                  IntStream.range(0, part.size())
+                      .mapToObj(row ->
+                          List.of(
+                              part.period(row),
+                              Arrays.stream(part.values(row, new double[part.width()]))
+                                  .boxed()
+                                  .toList(),
+                              part.coverage(row),
+                              part.basis(row))))
               .toList());
     }
   }

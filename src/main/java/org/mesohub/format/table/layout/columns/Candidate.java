@@ -70,11 +70,10 @@ final class Candidate {
       all.stream()
           .filter(one -> fits(one, one.equals(all.get(0))))
           .findFirst()
-          .or(
-              () ->
-                  all.stream()
-                      .filter(one -> one.isNamed() && one.use() != Use.SPARE && !sample().isText)
-                      .findFirst())
+          .or(() ->
+              all.stream()
+                  .filter(one -> one.isNamed() && one.use() != Use.SPARE && !sample().isText)
+                  .findFirst())
           .ifPresent(one -> take(one, one.equals(all.get(0))));
     }
     // As a whole name, RH_1 is a fraction; with such values, the 1 numbers a sensor.
@@ -118,13 +117,12 @@ final class Candidate {
     boolean isOpen = target.unit().equals(HeadingVocabulary.UNKNOWN_UNIT);
     return Double.isNaN(sample().high)
         || UnitScale.of(like(target)).stream()
-            .anyMatch(
-                scale ->
-                    isOpen
-                        ? sample().fits(scale)
-                        : scale.is(target.unit())
-                            && scale.factor().equals(BigDecimal.ONE)
-                            && scale.range().contains(sample().high * by.doubleValue()));
+            .anyMatch(scale ->
+                isOpen
+                    ? sample().fits(scale)
+                    : scale.is(target.unit())
+                        && scale.factor().equals(BigDecimal.ONE)
+                        && scale.range().contains(sample().high * by.doubleValue()));
   }
 
   private void take(HeadingReading taken, boolean isBest) {

@@ -37,11 +37,10 @@ public record ColumnGuess(Column column, Basis basis) {
         ColumnNames.label(heading.text())
             .filter(label -> own || isCertain(label, heading))
             .or(() -> labelWithUnit(heading))
-            .or(
-                () ->
-                    heading.unit().isEmpty() && (hasCodes || (own && heading.text().equals("GUST")))
-                        ? ColumnNames.code(heading.text())
-                        : Optional.empty());
+            .or(() ->
+                heading.unit().isEmpty() && (hasCodes || (own && heading.text().equals("GUST")))
+                    ? ColumnNames.code(heading.text())
+                    : Optional.empty());
     if (exact.isPresent()) {
       return new ColumnGuess(exact.get(), Basis.EXACT);
     }
@@ -61,9 +60,8 @@ public record ColumnGuess(Column column, Basis basis) {
   private static Optional<Column> labelWithUnit(Heading heading) {
     return ColumnNames.label(heading.name())
         .filter(label -> !label.unit().isEmpty())
-        .filter(
-            label ->
-                UnitNames.code(heading.unit(), label.unit()).equals(Optional.of(label.unit())));
+        .filter(label ->
+            UnitNames.code(heading.unit(), label.unit()).equals(Optional.of(label.unit())));
   }
 
   private static Optional<Column> codeWithUnit(Heading heading) {

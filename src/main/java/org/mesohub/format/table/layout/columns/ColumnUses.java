@@ -93,12 +93,11 @@ public final class ColumnUses {
   /** By reference, the columns of the variables of a long or wide table. */
   public Map<String, Column> namedTargets() {
     Map<String, Column> targets = new LinkedHashMap<>();
-    byName.forEach(
-        (name, use) -> {
-          if (use.target != null) {
-            targets.put(name, use.target);
-          }
-        });
+    byName.forEach((name, use) -> {
+      if (use.target != null) {
+        targets.put(name, use.target);
+      }
+    });
     return targets;
   }
 

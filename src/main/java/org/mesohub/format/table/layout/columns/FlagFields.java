@@ -151,14 +151,12 @@ public final class FlagFields {
               Collectors.groupingBy(
                   FlagFields.this::network,
                   Collectors.mapping(row -> row.cell(index), Collectors.toSet())))
-          .forEach(
-              (id, cells) -> {
-                // Synoptic has no check 0, and no flag for a value that passes.
-                if (cells.contains("0")
-                    || (!isTyped && cells.contains("1") && !cells.contains(""))) {
-                  notSynoptic.add(id);
-                }
-              });
+          .forEach((id, cells) -> {
+            // Synoptic has no check 0, and no flag for a value that passes.
+            if (cells.contains("0") || (!isTyped && cells.contains("1") && !cells.contains(""))) {
+              notSynoptic.add(id);
+            }
+          });
     }
 
     @Override

@@ -148,12 +148,11 @@ public final class Proposals {
         .filter(column -> !column.equals(meaning.former()))
         .map(column -> ColumnNames.describe(period.removed(column)))
         .distinct()
-        .forEach(
-            label ->
-                choices.add(
-                    new Question.Choice(
-                        label + " = " + reference + scale,
-                        PutCode.CHOICE.of(new Argument.Variable(label)))));
+        .forEach(label ->
+            choices.add(
+                new Question.Choice(
+                    label + " = " + reference + scale,
+                    PutCode.CHOICE.of(new Argument.Variable(label)))));
     Column kept = period.removed(meaning.former());
 
     var keep =

@@ -69,10 +69,8 @@ public enum RowPeriod {
     boolean hasDay = first.group(2) != null;
     boolean areMonths =
         cells.stream()
-                .allMatch(
-                    cell ->
-                        cell.length() == first.group().length()
-                            && YEAR_MONTH.matcher(cell).matches())
+                .allMatch(cell ->
+                    cell.length() == first.group().length() && YEAR_MONTH.matcher(cell).matches())
             && (!hasDay || cells.stream().map(cell -> cell.substring(4)).distinct().count() > 1);
     String day = hasDay ? "'" + first.group().substring(first.end(1) + 2) + "'" : "";
     return areMonths ? "yyyy" + first.group(1) + "MM" + day : "";
@@ -193,10 +191,8 @@ public enum RowPeriod {
   public static boolean endsAtDates(Table table, TimeColumns times, List<Heading> values) {
     return hasOnlyDates(table, times, table.context().settings().timeFormat())
         && values.stream()
-            .anyMatch(
-                heading ->
-                    ColumnGuess.of(heading, false, false).column().intervalSeconds()
-                        == DAY.seconds);
+            .anyMatch(heading ->
+                ColumnGuess.of(heading, false, false).column().intervalSeconds() == DAY.seconds);
   }
 
   private static boolean endsAtItsTime(Column column) {

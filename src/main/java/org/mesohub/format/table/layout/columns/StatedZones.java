@@ -51,10 +51,9 @@ public final class StatedZones {
         .filter(name -> ZoneId.getAvailableZoneIds().contains(name))
         .filter(name -> !ZoneId.of(name).getRules().equals(given.getRules()))
         .findFirst()
-        .ifPresent(
-            name ->
-                table.warn(
-                    "the table mentions the zone %s, but its times were read in %s, as given"
-                        .formatted(name, given)));
+        .ifPresent(name ->
+            table.warn(
+                "the table mentions the zone %s, but its times were read in %s, as given"
+                    .formatted(name, given)));
   }
 }

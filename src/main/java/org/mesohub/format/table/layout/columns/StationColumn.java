@@ -38,13 +38,11 @@ public final class StationColumn {
             .filter(one -> one >= 0 && !isRowNumber(table, one));
     IntStream hinted =
         CLEAR_HINTS.stream()
-            .mapToInt(
-                hint ->
-                    table.indexWhere(
-                        one ->
-                            hint.matches(table.heading(one))
-                                && isOpen.test(one)
-                                && holdsLabels(table, one)));
+            .mapToInt(hint ->
+                table.indexWhere(one ->
+                    hint.matches(table.heading(one))
+                        && isOpen.test(one)
+                        && holdsLabels(table, one)));
     return Stream.of(
             IntStream.of(table.indexOfKey(List.of("climateid", "climateidentifier"))),
             fallbacks,

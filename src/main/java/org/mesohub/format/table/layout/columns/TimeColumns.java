@@ -89,13 +89,12 @@ public record TimeColumns(List<Integer> indexes, String format) {
 
   private static List<Kind> kinds(Table table, boolean withHints) {
     return IntStream.range(0, table.width())
-        .mapToObj(
-            i ->
-                kind(
-                    table,
-                    i,
-                    KeyHeadings.isTime(table.heading(i))
-                        || (withHints && KeyHeadings.isPart(table.heading(i), "time-hint"))))
+        .mapToObj(i ->
+            kind(
+                table,
+                i,
+                KeyHeadings.isTime(table.heading(i))
+                    || (withHints && KeyHeadings.isPart(table.heading(i), "time-hint"))))
         .toList();
   }
 
@@ -134,12 +133,11 @@ public record TimeColumns(List<Integer> indexes, String format) {
                 .thenComparing(time -> -time.distinct(table))
                 .thenComparing(time -> !PeriodBounds.startsDays(table, time))
                 .thenComparing(time -> !table.heading(time.indexes.get(0)).words().contains("end"))
-                .thenComparing(
-                    time ->
-                        table.isMostly(
-                                time.indexes.get(0),
-                                cell -> TimeSample.instant(cell, table.context().yearMax()) != null)
-                            == (table.context().settings().zone() != null)))
+                .thenComparing(time ->
+                    table.isMostly(
+                            time.indexes.get(0),
+                            cell -> TimeSample.instant(cell, table.context().yearMax()) != null)
+                        == (table.context().settings().zone() != null)))
         .toList();
   }
 
@@ -168,11 +166,10 @@ public record TimeColumns(List<Integer> indexes, String format) {
     // A pattern reads fewer spellings than detection does.
     return texts(table)
             .map(text -> text.getBytes(StandardCharsets.UTF_8))
-            .allMatch(
-                b ->
-                    b.length == 0
-                        || (syntax.parse(b, 0, b.length, time)
-                            && time.offsetSeconds != ZoneNames.AMBIGUOUS))
+            .allMatch(b ->
+                b.length == 0
+                    || (syntax.parse(b, 0, b.length, time)
+                        && time.offsetSeconds != ZoneNames.AMBIGUOUS))
         ? pattern
         : "";
   }

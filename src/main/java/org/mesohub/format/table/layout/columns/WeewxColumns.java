@@ -37,12 +37,11 @@ public final class WeewxColumns {
   private static final List<UnitGroup> GROUPS =
       Resources.lines(WeewxColumns.class, "weewx-units.tsv")
           .map(line -> List.of(line.split("\t", -1)))
-          .map(
-              cells ->
-                  new UnitGroup(
-                      Pattern.compile(cells.get(3)),
-                      cells.subList(0, 3),
-                      List.of(cells.get(4).split(" ", -1))))
+          .map(cells ->
+              new UnitGroup(
+                  Pattern.compile(cells.get(3)),
+                  cells.subList(0, 3),
+                  List.of(cells.get(4).split(" ", -1))))
           .toList();
 
   private WeewxColumns() {}

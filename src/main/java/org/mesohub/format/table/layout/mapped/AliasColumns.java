@@ -25,15 +25,14 @@ final class AliasColumns {
   private final Map<Column, List<Integer>> sources = new HashMap<>();
 
   AliasColumns(Table table, List<Target> targets) {
-    targets.forEach(
-        target -> {
-          Column plain = plain(target.column());
-          if (plain != null) {
-            sources
-                .computeIfAbsent(key(plain), any -> new ArrayList<>())
-                .add(References.find(table, target.reference()));
-          }
-        });
+    targets.forEach(target -> {
+      Column plain = plain(target.column());
+      if (plain != null) {
+        sources
+            .computeIfAbsent(key(plain), any -> new ArrayList<>())
+            .add(References.find(table, target.reference()));
+      }
+    });
   }
 
   private static @Nullable Column plain(Column column) {

@@ -125,13 +125,10 @@ final class MappedFields {
   private void checkUnit(int index, Column column) {
     UnitNames.code(table.heading(index).unit(), column.unit())
         .filter(unit -> !Units.conversion(unit, column.unit()).isIdentity())
-        .ifPresent(
-            unit ->
-                context.warn(
-                    PutCode.MAPPING_UNIT_USED.of(
-                        table.name(index),
-                        new Argument.Unit(unit),
-                        new Argument.Unit(column.unit()))));
+        .ifPresent(unit ->
+            context.warn(
+                PutCode.MAPPING_UNIT_USED.of(
+                    table.name(index), new Argument.Unit(unit), new Argument.Unit(column.unit()))));
   }
 
   /** In a plain table, text does not cover the rows' period. */
@@ -398,10 +395,9 @@ final class MappedFields {
     return direct != null || byColumn.isEmpty()
         ? direct
         : byColumn.entrySet().stream()
-            .filter(
-                entry ->
-                    Glob.alternatives(entry.getKey()).contains(reference)
-                        || References.findAll(table, entry.getKey()).contains(index))
+            .filter(entry ->
+                Glob.alternatives(entry.getKey()).contains(reference)
+                    || References.findAll(table, entry.getKey()).contains(index))
             .map(Map.Entry::getValue)
             .findFirst()
             .orElse(null);
@@ -412,16 +408,13 @@ final class MappedFields {
         .flatMap(byColumn -> byColumn.keySet().stream())
         .filter(name -> !mapping.source().hasOptionalColumns() && !name.startsWith("{"))
         .filter(name -> Glob.alternatives(name).stream().noneMatch(mapping.values()::containsKey))
-        .filter(
-            name ->
-                !mapped.contains(References.find(table, name))
-                    && !mapping.values().containsKey(name))
+        .filter(name ->
+            !mapped.contains(References.find(table, name)) && !mapping.values().containsKey(name))
         .findFirst()
-        .ifPresent(
-            name -> {
-              throw new FormatException(
-                  "the mapping has 'missing', 'scale', 'trace' or 'zero' for '%s', but maps no such column to a variable; correct the name"
-                      .formatted(name));
-            });
+        .ifPresent(name -> {
+          throw new FormatException(
+              "the mapping has 'missing', 'scale', 'trace' or 'zero' for '%s', but maps no such column to a variable; correct the name"
+                  .formatted(name));
+        });
   }
 }

@@ -71,22 +71,19 @@ record MappedHeader(ColumnMapping mapping, boolean isProfile) {
                 table.context().options().hints().name());
     found
         .entrySet()
-        .removeIf(
-            one ->
-                mapping
-                    .columnMissing()
-                    .getOrDefault("{" + one.getKey() + "}", List.of())
-                    .contains(one.getValue()));
+        .removeIf(one ->
+            mapping
+                .columnMissing()
+                .getOrDefault("{" + one.getKey() + "}", List.of())
+                .contains(one.getValue()));
     return found;
   }
 
   /** Records may lack the keys of values. If they lack all, the mapping is not theirs. */
   private boolean hasSomeKeys(TableSample sample) {
     return sample.context().hasKeyedRecords
-        && sample.find(
-                keys ->
-                    mapping.values().keySet().stream()
-                        .anyMatch(name -> References.find(keys, name) >= 0))
+        && sample.find(keys ->
+            mapping.values().keySet().stream().anyMatch(name -> References.find(keys, name) >= 0))
             != null;
   }
 
@@ -144,11 +141,8 @@ record MappedHeader(ColumnMapping mapping, boolean isProfile) {
           && row.hasValues()
           && mapping.roles().getOrDefault(Role.TIME, List.of()).stream()
               .limit(1)
-              .allMatch(
-                  time ->
-                      row.cell(References.find(candidate, time))
-                          .chars()
-                          .anyMatch(Character::isDigit))
+              .allMatch(time ->
+                  row.cell(References.find(candidate, time)).chars().anyMatch(Character::isDigit))
           && References.filter(mapping, candidate, false).test(row)) {
         return candidate;
       }

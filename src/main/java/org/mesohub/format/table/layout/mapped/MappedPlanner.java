@@ -257,15 +257,14 @@ public final class MappedPlanner {
     if (byStation.isEmpty()) {
       plan.rows(station, completed(List.of(), clock));
     }
-    byStation.forEach(
-        (id, series) -> {
-          List<FieldReader> all = completed(series.fields(), clock);
-          if (id.isEmpty()) {
-            plan.rows(station, all);
-          } else {
-            plan.stationColumns(KeyField.station(context, id), all, series.indexes());
-          }
-        });
+    byStation.forEach((id, series) -> {
+      List<FieldReader> all = completed(series.fields(), clock);
+      if (id.isEmpty()) {
+        plan.rows(station, all);
+      } else {
+        plan.stationColumns(KeyField.station(context, id), all, series.indexes());
+      }
+    });
   }
 
   /** The fields of the values, with the constants and the date of a summary. */
@@ -337,9 +336,8 @@ public final class MappedPlanner {
     List<FieldReader> fields = new ArrayList<>();
     mapping
         .constants()
-        .forEach(
-            (column, text) ->
-                fields.add(Fields.constant(context, column.variable(), column, text)));
+        .forEach((column, text) ->
+            fields.add(Fields.constant(context, column.variable(), column, text)));
     for (String name : List.of("latitude", "longitude", "elevation")) {
       String text = titles.getOrDefault(name, "");
       if (!text.isEmpty() && text.matches("[-+]?[0-9]{1,4}(?:[.,][0-9]{0,14})?")) {

@@ -38,22 +38,20 @@ final class MappedStationList {
     texts.put(Role.COUNTRY, Description.Field.COUNTRY);
     texts.put(Role.STATUS, Description.Field.STATUS);
     texts.put(Role.TIMEZONE, Description.Field.TIME_ZONE);
-    texts.forEach(
-        (role, text) -> {
-          int[] indexes = columns.indexes(role);
-          list.text(
-              text,
-              indexes.length == 0 ? -1 : indexes[0],
-              mapping.roleConstants().getOrDefault(role, ""));
-        });
+    texts.forEach((role, text) -> {
+      int[] indexes = columns.indexes(role);
+      list.text(
+          text,
+          indexes.length == 0 ? -1 : indexes[0],
+          mapping.roleConstants().getOrDefault(role, ""));
+    });
     mapping
         .values()
-        .forEach(
-            (reference, column) -> {
-              if (References.find(table, reference) >= 0) {
-                list.position(columns.index(reference), column);
-              }
-            });
+        .forEach((reference, column) -> {
+          if (References.find(table, reference) >= 0) {
+            list.position(columns.index(reference), column);
+          }
+        });
     Map<Integer, String> renamed = new HashMap<>();
     mapping
         .listed()

@@ -162,18 +162,14 @@ final class MappedValues {
         ofProfile == null || others.isEmpty()
             ? Map.of()
             : new OtherColumns(found, mapping, ofProfile.proposals).weigh(stored, others);
-    others.forEach(
-        (index, own) -> {
-          if (!columns.isUsed(index)
-              && Glob.matchesAny(mapping.source().kept(), table.name(index))) {
-            add(
-                index,
-                new Target(
-                    table.name(index),
-                    sensors.distinct(known.getOrDefault(index, own)),
-                    Style.OWN));
-          }
-        });
+    others.forEach((index, own) -> {
+      if (!columns.isUsed(index) && Glob.matchesAny(mapping.source().kept(), table.name(index))) {
+        add(
+            index,
+            new Target(
+                table.name(index), sensors.distinct(known.getOrDefault(index, own)), Style.OWN));
+      }
+    });
   }
 
   private void addStations(Target target) {

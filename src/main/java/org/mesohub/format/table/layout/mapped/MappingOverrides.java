@@ -92,13 +92,12 @@ public final class MappingOverrides {
     applySettings(mapping, context);
     mapping
         .values()
-        .forEach(
-            (reference, target) -> {
-              int index = References.findExact(table, reference);
-              if (index >= 0) {
-                targets.put(index, target);
-              }
-            });
+        .forEach((reference, target) -> {
+          int index = References.findExact(table, reference);
+          if (index >= 0) {
+            targets.put(index, target);
+          }
+        });
     for (String name : mapping.source().ignored()) {
       ignored.addAll(References.findAll(table, name));
       targets.remove(References.findExact(table, name)); // a pattern spares those with a target

@@ -91,11 +91,10 @@ final class RecalledLines {
   private boolean fits(String line) {
     return ColumnMapping.parse(ColumnUses.DETECTED + "\n" + line).written().stream()
         .flatMap(one -> one.columns().stream())
-        .allMatch(
-            name ->
-                name.equals(ColumnMapping.WILDCARD)
-                    || References.find(table, name) >= 0
-                    || sensors.containsKey(name));
+        .allMatch(name ->
+            name.equals(ColumnMapping.WILDCARD)
+                || References.find(table, name) >= 0
+                || sensors.containsKey(name));
   }
 
   String text() {

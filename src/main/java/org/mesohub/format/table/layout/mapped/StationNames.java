@@ -39,12 +39,11 @@ final class StationNames implements FieldReader {
    */
   static List<FieldReader> of(Table table, int[] ids) {
     int index =
-        table.indexWhere(
-            i ->
-                IntStream.of(ids).noneMatch(id -> id == i)
-                    && (StationHint.NAME.matches(table.heading(i))
-                        || (ids.length > 0 && table.heading(i).key().equals("name")))
-                    && CellKinds.content(table.values(i)) == CellKinds.Content.TEXT);
+        table.indexWhere(i ->
+            IntStream.of(ids).noneMatch(id -> id == i)
+                && (StationHint.NAME.matches(table.heading(i))
+                    || (ids.length > 0 && table.heading(i).key().equals("name")))
+                && CellKinds.content(table.values(i)) == CellKinds.Content.TEXT);
     return index < 0 ? List.of() : List.of(new StationNames(table.context(), index));
   }
 

@@ -37,21 +37,20 @@ record FlagColumns(Table table) {
           index, (any, guess) -> guess.with(FlagFields.aligned(guess.column(), taken)));
       taken.add(Objects.requireNonNull(guesses.get(index)).column());
     }
-    stems.forEach(
-        (index, stem) -> {
-          List<Integer> flagged = startingWith(stem, guesses, stems.keySet());
-          if (flagged.size() == 1) {
-            ColumnGuess values = Objects.requireNonNull(guesses.get(flagged.get(0)));
-            Column column = VariableDictionary.flags(values.column());
-            // Beside an own column such as signal, signal_quality is a measurement.
-            boolean isMeasured =
-                values.basis() == Basis.NONE && table.heading(index).key().endsWith("quality");
-            if (!isMeasured && taken.add(column)) {
-              guesses.put(index, new ColumnGuess(column, Basis.NAME));
-              assigned.add(index);
-            }
-          }
-        });
+    stems.forEach((index, stem) -> {
+      List<Integer> flagged = startingWith(stem, guesses, stems.keySet());
+      if (flagged.size() == 1) {
+        ColumnGuess values = Objects.requireNonNull(guesses.get(flagged.get(0)));
+        Column column = VariableDictionary.flags(values.column());
+        // Beside an own column such as signal, signal_quality is a measurement.
+        boolean isMeasured =
+            values.basis() == Basis.NONE && table.heading(index).key().endsWith("quality");
+        if (!isMeasured && taken.add(column)) {
+          guesses.put(index, new ColumnGuess(column, Basis.NAME));
+          assigned.add(index);
+        }
+      }
+    });
     return assigned;
   }
 
@@ -60,23 +59,22 @@ record FlagColumns(Table table) {
       List<String> stem, Map<Integer, ColumnGuess> guesses, Set<Integer> except) {
     var exact = new ArrayList<Integer>();
     var longer = new ArrayList<Integer>();
-    guesses.forEach(
-        (index, guess) -> {
-          List<String> words = table.heading(index).words();
-          if (except.contains(index)
-              || Collections.indexOfSubList(words, stem) != 0
-              || guess.column().kind() == ValueKind.TEXT
-              || (guess.basis() == Basis.NONE
-                  && CellKinds.content(table.values(index)) == CellKinds.Content.TEXT)) {
-            return;
-          }
-          String rest = String.join("", words.subList(stem.size(), words.size()));
-          if (rest.isEmpty()) {
-            exact.add(index);
-          } else if (UnitNames.code(rest, guess.column().unit()).isPresent()) {
-            longer.add(index);
-          }
-        });
+    guesses.forEach((index, guess) -> {
+      List<String> words = table.heading(index).words();
+      if (except.contains(index)
+          || Collections.indexOfSubList(words, stem) != 0
+          || guess.column().kind() == ValueKind.TEXT
+          || (guess.basis() == Basis.NONE
+              && CellKinds.content(table.values(index)) == CellKinds.Content.TEXT)) {
+        return;
+      }
+      String rest = String.join("", words.subList(stem.size(), words.size()));
+      if (rest.isEmpty()) {
+        exact.add(index);
+      } else if (UnitNames.code(rest, guess.column().unit()).isPresent()) {
+        longer.add(index);
+      }
+    });
     return exact.isEmpty() ? longer : exact;
   }
 }

@@ -278,9 +278,8 @@ public final class MappingDraft {
     boolean isProposed =
         asked.stream().anyMatch(one -> !one.proposal().isEmpty())
             && asked.stream()
-                .noneMatch(
-                    one ->
-                        one.proposal().isEmpty() && one.column().isEmpty() && !one.equals(REVIEW))
+                .noneMatch(one ->
+                    one.proposal().isEmpty() && one.column().isEmpty() && !one.equals(REVIEW))
             && text.lines().noneMatch(line -> !line.startsWith("#") && line.contains("[?]"));
     String step =
         isProposed
@@ -391,47 +390,45 @@ public final class MappingDraft {
         .table
         .context()
         .recalled
-        .forEach(
-            (reference, sensor) -> {
-              Column column = sensor.untimed();
-              if (column == null
-                  || sensor.isName()
-                  || sensor.isScaled()
-                  || sensor.basis().compareTo(SensorRecord.Basis.ANSWERED) >= 0) {
-                return;
-              }
-              int index = References.find(found.table, reference);
-              List<Column> others =
-                  !found.table.heading(index).unit().isEmpty()
-                          || StatedUnit.of(found.table, index).confirms(column)
-                      ? List.of()
-                      : ColumnMeanings.inOtherUnits(found.table.values(index), column);
-              if (!others.isEmpty()) {
-                List<Question.Choice> choices = new ArrayList<>();
-                others.forEach(
-                    other ->
-                        choices.add(
-                            new Question.Choice(
-                                Target.line(other, reference),
-                                PutCode.CHOICE.of(ColumnNames.argument(other)))));
+        .forEach((reference, sensor) -> {
+          Column column = sensor.untimed();
+          if (column == null
+              || sensor.isName()
+              || sensor.isScaled()
+              || sensor.basis().compareTo(SensorRecord.Basis.ANSWERED) >= 0) {
+            return;
+          }
+          int index = References.find(found.table, reference);
+          List<Column> others =
+              !found.table.heading(index).unit().isEmpty()
+                      || StatedUnit.of(found.table, index).confirms(column)
+                  ? List.of()
+                  : ColumnMeanings.inOtherUnits(found.table.values(index), column);
+          if (!others.isEmpty()) {
+            List<Question.Choice> choices = new ArrayList<>();
+            others.forEach(other ->
                 choices.add(
                     new Question.Choice(
-                        Target.lines(sensor, reference),
-                        PutCode.CHOICE_TO_KEEP.of(ColumnNames.argument(column))));
-                offered.removeIf(line -> line.get().endsWith(" = " + reference));
-                offer(column.withUnit(HeadingVocabulary.UNKNOWN_UNIT), reference);
-                require(
-                    Question.ofColumn(
-                        reference,
-                        PutCode.RECORD_UNFIT.of(
-                            PutCode.READING_DOUBTED.of(
-                                found.table.name(index),
-                                ColumnNames.argument(column),
-                                Notice.note("its values fit only another unit"))),
-                        "",
-                        choices));
-              }
-            });
+                        Target.line(other, reference),
+                        PutCode.CHOICE.of(ColumnNames.argument(other)))));
+            choices.add(
+                new Question.Choice(
+                    Target.lines(sensor, reference),
+                    PutCode.CHOICE_TO_KEEP.of(ColumnNames.argument(column))));
+            offered.removeIf(line -> line.get().endsWith(" = " + reference));
+            offer(column.withUnit(HeadingVocabulary.UNKNOWN_UNIT), reference);
+            require(
+                Question.ofColumn(
+                    reference,
+                    PutCode.RECORD_UNFIT.of(
+                        PutCode.READING_DOUBTED.of(
+                            found.table.name(index),
+                            ColumnNames.argument(column),
+                            Notice.note("its values fit only another unit"))),
+                    "",
+                    choices));
+          }
+        });
   }
 
   private boolean changesStatedUnit(String lines, int index) {
@@ -442,10 +439,9 @@ public final class MappingDraft {
   private void askAboutUnknown() {
     Map<Integer, Column> stored = new TreeMap<>();
     if (targets.stream()
-        .noneMatch(
-            one ->
-                UnknownColumns.isMeasurement(one.column())
-                    && one.column().variable().contains("temperature"))) {
+        .noneMatch(one ->
+            UnknownColumns.isMeasurement(one.column())
+                && one.column().variable().contains("temperature"))) {
       targets.forEach(
           one -> stored.put(References.find(found.table, one.reference()), one.column()));
       stored.remove(-1); // the names of a long table
@@ -461,13 +457,12 @@ public final class MappingDraft {
     } else if (!hasQuestions() && found.table.rows().size() > 1) { // a message often has one sensor
       stored
           .entrySet()
-          .removeIf(
-              one ->
-                  ColumnText.choice(one.getValue().variable()).isPresent()
-                      || found.table.name(one.getKey()).contains("[")
-                      || corrections.target(one.getKey()) != null
-                      || !found.table.context().recall().isNew(reference(one.getKey()))
-                      || corrections.proposals.asksAbout(reference(one.getKey())));
+          .removeIf(one ->
+              ColumnText.choice(one.getValue().variable()).isPresent()
+                  || found.table.name(one.getKey()).contains("[")
+                  || corrections.target(one.getKey()) != null
+                  || !found.table.context().recall().isNew(reference(one.getKey()))
+                  || corrections.proposals.asksAbout(reference(one.getKey())));
       UnknownColumns.warnOfNumbers(found.table, stored);
     }
   }

@@ -102,9 +102,8 @@ final class PlainColumns {
     }
     guesses
         .values()
-        .forEach(
-            guess ->
-                renamed.values().removeIf(own -> own.variable().equals(guess.column().variable())));
+        .forEach(guess ->
+            renamed.values().removeIf(own -> own.variable().equals(guess.column().variable())));
     Set<Integer> flags = new FlagColumns(table).assign(guesses, inexact);
 
     guesses.forEach((index, guess) -> store(index, guess, flags.contains(index)));
@@ -162,11 +161,10 @@ final class PlainColumns {
     // A synonym does not take the first sensor from a heading of the vocabulary.
     inexact.sort(Comparator.comparing(names.synonyms::contains));
     inexact.sort(
-        Comparator.comparing(
-            i ->
-                AmbiguousHeadings.isAnyPressure(
-                        table.heading(i), Objects.requireNonNull(guesses.get(i)).column())
-                    && !hasNumberedSeries(guesses.get(i))));
+        Comparator.comparing(i ->
+            AmbiguousHeadings.isAnyPressure(
+                    table.heading(i), Objects.requireNonNull(guesses.get(i)).column())
+                && !hasNumberedSeries(guesses.get(i))));
     inexact.sort(
         Comparator.comparing(i -> isUnclearMeanGust(i, Objects.requireNonNull(guesses.get(i)))));
     for (int index : Stream.concat(corrected.stream(), inexact.stream()).toList()) {
@@ -263,47 +261,45 @@ final class PlainColumns {
   /** Replaces the guesses for which the parts of a heading and its values are certain. */
   private void weigh(Map<Integer, ColumnGuess> guesses) {
     List<ColumnMeanings.Field> fields = new ArrayList<>();
-    guesses.forEach(
-        (index, guess) ->
-            fields.add(
-                new ColumnMeanings.Field(
-                    guess.basis() == Basis.NONE
-                        ? unscaledHeading(index)
-                        : names.headings.heading(index),
-                    () -> table.values(index),
-                    corrections.target(index) == null
-                        ? unitless.getOrDefault(index, guess)
-                        : new ColumnGuess(guess.column(), Basis.EXACT),
-                    corrections.statedUnit(index))));
+    guesses.forEach((index, guess) ->
+        fields.add(
+            new ColumnMeanings.Field(
+                guess.basis() == Basis.NONE
+                    ? unscaledHeading(index)
+                    : names.headings.heading(index),
+                () -> table.values(index),
+                corrections.target(index) == null
+                    ? unitless.getOrDefault(index, guess)
+                    : new ColumnGuess(guess.column(), Basis.EXACT),
+                corrections.statedUnit(index))));
     Iterator<Meaning> meanings =
         ColumnMeanings.of(fields, period, corrections.units::unitOf).iterator();
-    guesses.replaceAll(
-        (index, guess) -> {
-          Meaning meaning = meanings.next();
-          if (unitless.containsKey(index) && isEmpty(index)) {
-            return guess;
-          }
-          String reference = draft.reference(index);
-          if (corrections.target(index) == null && mayBeSoil(table.heading(index), guess)) {
-            Column air = guess.column();
-            meaning =
-                new Meaning(
-                    Certainty.POSSIBLE,
-                    air.withVariable("soil_temperature").withLevel("-" + air.level()),
-                    meaning.factor(),
-                    "its height may be a depth",
-                    List.of(),
-                    air);
-          }
-          ColumnGuess decided = decide(reference, names.headings.heading(index), guess, meaning);
-          if (!decided.equals(guess) && !corrections.hasScale(index)) {
-            draft.scale(reference, meaning.factor());
-          }
-          if (!decided.equals(guess)) {
-            unitless.remove(index);
-          }
-          return decided;
-        });
+    guesses.replaceAll((index, guess) -> {
+      Meaning meaning = meanings.next();
+      if (unitless.containsKey(index) && isEmpty(index)) {
+        return guess;
+      }
+      String reference = draft.reference(index);
+      if (corrections.target(index) == null && mayBeSoil(table.heading(index), guess)) {
+        Column air = guess.column();
+        meaning =
+            new Meaning(
+                Certainty.POSSIBLE,
+                air.withVariable("soil_temperature").withLevel("-" + air.level()),
+                meaning.factor(),
+                "its height may be a depth",
+                List.of(),
+                air);
+      }
+      ColumnGuess decided = decide(reference, names.headings.heading(index), guess, meaning);
+      if (!decided.equals(guess) && !corrections.hasScale(index)) {
+        draft.scale(reference, meaning.factor());
+      }
+      if (!decided.equals(guess)) {
+        unitless.remove(index);
+      }
+      return decided;
+    });
   }
 
   /** Whether a temperature within a metre of the ground is read as the air's without saying so. */

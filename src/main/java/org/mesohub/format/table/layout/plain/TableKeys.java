@@ -191,16 +191,14 @@ final class TableKeys {
 
   private int hinted(Set<StationHint> hints) {
     return hints.stream()
-        .mapToInt(
-            hint ->
-                table.indexWhere(
-                    i ->
-                        hint.matches(table.heading(i))
-                            && holdsLabels(i)
-                            && (CLEAR_HINTS.contains(hint)
-                                || (!StationColumn.isRowNumber(table, i)
-                                    && (hint != StationHint.CODE
-                                        || context.settings().station().isEmpty())))))
+        .mapToInt(hint ->
+            table.indexWhere(i ->
+                hint.matches(table.heading(i))
+                    && holdsLabels(i)
+                    && (CLEAR_HINTS.contains(hint)
+                        || (!StationColumn.isRowNumber(table, i)
+                            && (hint != StationHint.CODE
+                                || context.settings().station().isEmpty())))))
         .filter(index -> index >= 0)
         .findFirst()
         .orElse(-1);
@@ -210,12 +208,11 @@ final class TableKeys {
     int named = hinted(EnumSet.complementOf(CLEAR_HINTS));
     if (named < 0 && context.settings().station().isEmpty()) {
       named =
-          table.indexWhere(
-              i ->
-                  holdsLabels(i)
-                      && 2 * Set.copyOf(table.values(i)).size() < table.values(i).size()
-                      && (table.heading(i).key().matches("id.|.id")
-                          || table.isMostly(i, NUMBERED_NAME.asMatchPredicate())));
+          table.indexWhere(i ->
+              holdsLabels(i)
+                  && 2 * Set.copyOf(table.values(i)).size() < table.values(i).size()
+                  && (table.heading(i).key().matches("id.|.id")
+                      || table.isMostly(i, NUMBERED_NAME.asMatchPredicate())));
     }
     return named >= 0 || used.size() > times.indexes().size() ? named : distinguishing();
   }
@@ -225,15 +222,13 @@ final class TableKeys {
     long series = times.indexes().isEmpty() ? table.rows().size() : distinctRows(-1);
     return 3 * series > 2L * table.rows().size()
         ? -1
-        : table.indexWhere(
-            i ->
-                holdsLabels(i)
-                    && (CellKinds.content(table.values(i)) == CellKinds.Content.TEXT
-                        || KeyHeadings.hasWord(table.heading(i), "id-word"))
-                    && table.values(i).stream()
-                        .noneMatch(TableShape.NOT_A_STATION.asMatchPredicate())
-                    && Set.copyOf(table.values(i)).size() < table.values(i).size()
-                    && 10 * distinctRows(i) > 9L * table.rows().size());
+        : table.indexWhere(i ->
+            holdsLabels(i)
+                && (CellKinds.content(table.values(i)) == CellKinds.Content.TEXT
+                    || KeyHeadings.hasWord(table.heading(i), "id-word"))
+                && table.values(i).stream().noneMatch(TableShape.NOT_A_STATION.asMatchPredicate())
+                && Set.copyOf(table.values(i)).size() < table.values(i).size()
+                && 10 * distinctRows(i) > 9L * table.rows().size());
   }
 
   private long distinctRows(int other) {
@@ -252,11 +247,10 @@ final class TableKeys {
     Map<String, String> byStation = new HashMap<>();
     return table.rows().stream()
         .filter(row -> !row.cell(ids).isEmpty())
-        .anyMatch(
-            row ->
-                !byStation
-                    .computeIfAbsent(row.cell(stationIndex), any -> row.cell(ids))
-                    .equals(row.cell(ids)));
+        .anyMatch(row ->
+            !byStation
+                .computeIfAbsent(row.cell(stationIndex), any -> row.cell(ids))
+                .equals(row.cell(ids)));
   }
 
   private TimeColumns times() {
@@ -290,9 +284,8 @@ final class TableKeys {
     }
     List<Question.Choice> choices =
         candidates.stream()
-            .map(
-                one ->
-                    one.indexes().stream().map(draft::reference).collect(Collectors.joining(" + ")))
+            .map(one ->
+                one.indexes().stream().map(draft::reference).collect(Collectors.joining(" + ")))
             .map(columns -> new Question.Choice("time = " + columns, columns))
             .toList();
     String reason =

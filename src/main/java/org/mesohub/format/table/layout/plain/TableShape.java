@@ -98,13 +98,9 @@ final class TableShape {
     if (station == null) {
       draft.offer("station = *");
       table.note("the headings name the stations: " + String.join(", ", stationColumns.keySet()));
-      stationColumns.forEach(
-          (id, indexes) ->
-              columns.detectStation(
-                  id,
-                  indexes,
-                  this::variablePart,
-                  patterns.isEmpty() ? "*" + STATION_SEPARATOR : ""));
+      stationColumns.forEach((id, indexes) ->
+          columns.detectStation(
+              id, indexes, this::variablePart, patterns.isEmpty() ? "*" + STATION_SEPARATOR : ""));
     } else if (variable >= 0) {
       unit = corrections.column(Role.UNIT, unit);
       draft.role("variable", variable);
@@ -134,12 +130,11 @@ final class TableShape {
       return -1;
     }
     int variable =
-        table.indexWhere(
-            i ->
-                i != unit
-                    && keys.holdsLabels(i)
-                    && !KeyHeadings.STATION.contains(table.heading(i).key())
-                    && table.values(i).stream().distinct().anyMatch(TableShape::namesVariable));
+        table.indexWhere(i ->
+            i != unit
+                && keys.holdsLabels(i)
+                && !KeyHeadings.STATION.contains(table.heading(i).key())
+                && table.values(i).stream().distinct().anyMatch(TableShape::namesVariable));
     variable = variable < 0 ? table.indexOfKey(KeyHeadings.list("variable")) : variable;
     if (variable < 0 && table.headings().stream().allMatch(one -> one.unit().isEmpty())) {
       variable = table.indexOfKey(KeyHeadings.list("variable-likely"));

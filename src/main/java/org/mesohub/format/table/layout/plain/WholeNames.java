@@ -175,9 +175,8 @@ final class WholeNames {
     List<String> units =
         values.stream()
             .filter(cell -> !cell.isEmpty() && !CellKinds.isMissingWord(cell))
-            .map(
-                cell ->
-                    UnitNames.code(cell.replaceFirst("^[-+−]?[0-9.,]+\\h*", ""), like).orElse(""))
+            .map(cell ->
+                UnitNames.code(cell.replaceFirst("^[-+−]?[0-9.,]+\\h*", ""), like).orElse(""))
             .distinct()
             .toList();
     return units.size() == 1 && !units.get(0).isEmpty() ? units.get(0) : null;

@@ -136,11 +136,10 @@ abstract class ArchiveLayout implements TableLayout {
             .filter(own -> own.sensor() == mapped.sensor())
             .findFirst()
             .or(() -> named.stream().findFirst())
-            .or(
-                () ->
-                    decoder.columns().stream()
-                        .filter(own -> !isText && Units.convertible(own.unit(), mapped.unit()))
-                        .findFirst());
+            .or(() ->
+                decoder.columns().stream()
+                    .filter(own -> !isText && Units.convertible(own.unit(), mapped.unit()))
+                    .findFirst());
     Column column = meant.orElse(decoder.columns().get(0));
     return (column.kind() == ValueKind.TEXT) == isText ? column : null;
   }

@@ -29,10 +29,9 @@ public final class GhcnhLayout extends ArchiveLayout {
 
   @Override
   public @Nullable Table find(TableSample sample) {
-    return sample.find(
-        table ->
-            (table.hasAll("DATE") || table.hasAll(TIME_PARTS))
-                && (hasCodedElement(table) || isSelection(table)));
+    return sample.find(table ->
+        (table.hasAll("DATE") || table.hasAll(TIME_PARTS))
+            && (hasCodedElement(table) || isSelection(table)));
   }
 
   /** Others also write temperature_quality_code, so that needs a second sign. */
@@ -49,11 +48,10 @@ public final class GhcnhLayout extends ArchiveLayout {
     return table.names().containsAll(keys.subList(0, 2))
         && IntStream.range(0, table.width()).anyMatch(i -> GhcnhColumns.hasElementName(table, i))
         && IntStream.range(0, table.width())
-            .allMatch(
-                i ->
-                    GhcnhColumns.hasElementName(table, i)
-                        || keys.contains(table.name(i))
-                        || table.name(i).matches("LATITUDE|LONGITUDE|ELEVATION"))
+            .allMatch(i ->
+                GhcnhColumns.hasElementName(table, i)
+                    || keys.contains(table.name(i))
+                    || table.name(i).matches("LATITUDE|LONGITUDE|ELEVATION"))
         && hasGhcnIds(table);
   }
 

@@ -25,17 +25,16 @@ record IemRemarks(int index, boolean hasHourlyAmounts, boolean inFahrenheit)
   @Override
   public void read(TableRow row, CellWriter out) {
     PeriodGroups.of(row.cell(index))
-        .forEach(
-            (column, text) -> {
-              if (inFahrenheit && column.unit().equals("Cel")) {
-                write(
-                    Column.decimal(column.variable(), column.intervalSeconds(), FAHRENHEIT),
-                    fahrenheit(Double.parseDouble(text)),
-                    out);
-              } else if (column.intervalSeconds() > 3_600 || !hasHourlyAmounts) {
-                write(column, new BigDecimal(text), out);
-              }
-            });
+        .forEach((column, text) -> {
+          if (inFahrenheit && column.unit().equals("Cel")) {
+            write(
+                Column.decimal(column.variable(), column.intervalSeconds(), FAHRENHEIT),
+                fahrenheit(Double.parseDouble(text)),
+                out);
+          } else if (column.intervalSeconds() > 3_600 || !hasHourlyAmounts) {
+            write(column, new BigDecimal(text), out);
+          }
+        });
   }
 
   /** ASOS measures whole degrees Fahrenheit, and reports them in tenths of a degree Celsius. */

@@ -42,12 +42,11 @@ public final class NdbcLayout extends ArchiveLayout {
   @Override
   public @Nullable Table find(TableSample sample) {
     Table found =
-        sample.find(
-            table ->
-                year(table) >= 0
-                    && table.hasAll("MM", "DD", "hh")
-                    && table.names().stream().anyMatch(NdbcColumns::isKnown)
-                    && (hasUnitRow(table) || hasOwnNames(table)));
+        sample.find(table ->
+            year(table) >= 0
+                && table.hasAll("MM", "DD", "hh")
+                && table.names().stream().anyMatch(NdbcColumns::isKnown)
+                && (hasUnitRow(table) || hasOwnNames(table)));
     return found != null && hasUnitRow(found) ? found.takeUnitRow() : found;
   }
 
@@ -102,10 +101,9 @@ public final class NdbcLayout extends ArchiveLayout {
     }
     return ArchiveStations.given(table)
         .or(() -> ArchiveStations.ofFileName(table, NAME))
-        .orElseThrow(
-            () ->
-                ArchiveStations.noStation(
-                    TITLE, "names its station only in a file name such as 41001h2023.txt"));
+        .orElseThrow(() ->
+            ArchiveStations.noStation(
+                TITLE, "names its station only in a file name such as 41001h2023.txt"));
   }
 
   @Override

@@ -33,11 +33,10 @@ public final class NoaaStationListLayout implements TableLayout {
 
   @Override
   public @Nullable Table find(TableSample sample) {
-    return sample.find(
-        table ->
-            (table.hasAll("USAF", "WBAN", "LAT", "LON", "BEGIN")
-                    || table.hasAll("GHCN_ID", "LATITUDE", "LONGITUDE", "WMO_ID"))
-                && table.headings().stream().noneMatch(NoaaStationListLayout::isTime));
+    return sample.find(table ->
+        (table.hasAll("USAF", "WBAN", "LAT", "LON", "BEGIN")
+                || table.hasAll("GHCN_ID", "LATITUDE", "LONGITUDE", "WMO_ID"))
+            && table.headings().stream().noneMatch(NoaaStationListLayout::isTime));
   }
 
   /** Observations that were joined with a list have its columns too. */

@@ -48,14 +48,13 @@ public final class SynopticCsvLayout implements TableLayout {
 
   @Override
   public @Nullable Table find(TableSample sample) {
-    return sample.find(
-        table ->
-            table.hasAll(STATION, TIME)
-                && (table.names().stream()
-                        .anyMatch(name -> SENSOR.matcher(name.toLowerCase(Locale.ROOT)).matches())
-                    || hasUnitRow(table)
-                    || table.preamble().stream()
-                        .anyMatch(row -> row.firstCell().startsWith("# STATION:"))));
+    return sample.find(table ->
+        table.hasAll(STATION, TIME)
+            && (table.names().stream()
+                    .anyMatch(name -> SENSOR.matcher(name.toLowerCase(Locale.ROOT)).matches())
+                || hasUnitRow(table)
+                || table.preamble().stream()
+                    .anyMatch(row -> row.firstCell().startsWith("# STATION:"))));
   }
 
   private static boolean hasUnitRow(Table table) {
@@ -111,10 +110,9 @@ public final class SynopticCsvLayout implements TableLayout {
             fact.group(2) == null
                 ? Optional.of(usual.unit())
                 : UnitNames.code(fact.group(2), usual.unit());
-        unit.ifPresent(
-            code ->
-                fields.add(
-                    Fields.constant(table.context(), name, usual.withUnit(code), fact.group(3))));
+        unit.ifPresent(code ->
+            fields.add(
+                Fields.constant(table.context(), name, usual.withUnit(code), fact.group(3))));
       }
     }
     return fields;

@@ -119,13 +119,11 @@ final class Toa5Columns {
     corrections.requireColumns();
     List<Integer> indexes =
         IntStream.range(0, table.width())
-            .filter(
-                i ->
-                    i != timeIndex
-                        && !corrections.isIgnored(i)
-                        && (!table.name(i).equalsIgnoreCase(RECORD)
-                            || corrections.target(i) != null)
-                        && !table.name(i).isEmpty())
+            .filter(i ->
+                i != timeIndex
+                    && !corrections.isIgnored(i)
+                    && (!table.name(i).equalsIgnoreCase(RECORD) || corrections.target(i) != null)
+                    && !table.name(i).isEmpty())
             .boxed()
             .toList();
     Map<Integer, ColumnGuess> guesses = new TreeMap<>();
@@ -163,23 +161,22 @@ final class Toa5Columns {
     // An everyday name keeps its own column too, which is where queries have always found it.
     Map<Integer, Column> everyday = new TreeMap<>();
     List<ColumnMeanings.Field> fields = new ArrayList<>();
-    guesses.forEach(
-        (index, guess) -> {
-          if (guess.basis() == Basis.NONE && !isPrefixed(index)) {
-            LoggerColumns.everyday(table.name(index), table.unit(index), processing(index))
-                .filter(column -> isPlausible(index, column))
-                .ifPresent(column -> everyday.put(index, distinct(index, column)));
-          }
-          boolean isSettled = everyday.containsKey(index) || isPrefixed(index);
-          fields.add(
-              new ColumnMeanings.Field(
-                  heading(index),
-                  () -> table.values(index),
-                  isSettled
-                      ? new ColumnGuess(everyday.getOrDefault(index, guess.column()), Basis.EXACT)
-                      : guess,
-                  corrections.statedUnit(index)));
-        });
+    guesses.forEach((index, guess) -> {
+      if (guess.basis() == Basis.NONE && !isPrefixed(index)) {
+        LoggerColumns.everyday(table.name(index), table.unit(index), processing(index))
+            .filter(column -> isPlausible(index, column))
+            .ifPresent(column -> everyday.put(index, distinct(index, column)));
+      }
+      boolean isSettled = everyday.containsKey(index) || isPrefixed(index);
+      fields.add(
+          new ColumnMeanings.Field(
+              heading(index),
+              () -> table.values(index),
+              isSettled
+                  ? new ColumnGuess(everyday.getOrDefault(index, guess.column()), Basis.EXACT)
+                  : guess,
+              corrections.statedUnit(index)));
+    });
     defined.addAll(everyday.keySet());
     List<Meaning> meanings =
         ColumnMeanings.of(
@@ -226,11 +223,10 @@ final class Toa5Columns {
             meaning.reason(),
             meaning.alternatives().stream()
                 .map(untimed)
-                .map(
-                    one ->
-                        one.variable().equals(column.variable())
-                            ? one.withSensor(column.sensor())
-                            : one)
+                .map(one ->
+                    one.variable().equals(column.variable())
+                        ? one.withSensor(column.sensor())
+                        : one)
                 .toList(),
             meaning.former(),
             meaning.isDoubted());
@@ -252,9 +248,8 @@ final class Toa5Columns {
     Optional<String> height = LoggerColumns.height(table.name(index));
     return guesses.entrySet().stream()
         .filter(one -> extreme.variable().startsWith(one.getValue().column().variable() + "_"))
-        .filter(
-            one ->
-                height.isPresent() && height.equals(LoggerColumns.height(table.name(one.getKey()))))
+        .filter(one ->
+            height.isPresent() && height.equals(LoggerColumns.height(table.name(one.getKey()))))
         .findFirst()
         .map(one -> extreme.withLevel(one.getValue().column().level()))
         .orElse(extreme);

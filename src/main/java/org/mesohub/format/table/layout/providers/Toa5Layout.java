@@ -125,11 +125,10 @@ public final class Toa5Layout implements TableLayout {
       Table table, int timeIndex, @Nullable TableRow processing, ColumnMapping mapping) {
     List<Integer> mapped =
         mapping.targets().stream()
-            .filter(
-                one ->
-                    processing != null
-                        && LoggerColumns.isAggregate(
-                            processing.cell(References.find(table, one.reference()))))
+            .filter(one ->
+                processing != null
+                    && LoggerColumns.isAggregate(
+                        processing.cell(References.find(table, one.reference()))))
             .map(one -> one.column().intervalSeconds())
             .toList();
     int seconds = table.context().options().hints().settings().intervalSeconds();
@@ -209,9 +208,8 @@ public final class Toa5Layout implements TableLayout {
     int column = table.indexOfKey(KeyHeadings.STATION);
     if (column >= 0) {
       table.values(column).stream()
-          .filter(
-              value ->
-                  !value.isEmpty() && !CellKinds.isNumber(value) && !value.equalsIgnoreCase(name))
+          .filter(value ->
+              !value.isEmpty() && !CellKinds.isNumber(value) && !value.equalsIgnoreCase(name))
           .findFirst()
           .ifPresent(
               value -> sink.warn(PutCode.STATION_IS_LOGGER.of(id, table.name(column), value)));

@@ -36,11 +36,10 @@ public final class UscrnLayout extends ArchiveLayout {
   @Override
   public @Nullable Table find(TableSample sample) {
     Table headed =
-        sample.find(
-            table ->
-                table.hasAll(STATION)
-                    && (table.hasAll("UTC_DATE", "UTC_TIME") || table.hasAll("LST_DATE"))
-                    && UscrnProduct.named(table) != null);
+        sample.find(table ->
+            table.hasAll(STATION)
+                && (table.hasAll("UTC_DATE", "UTC_TIME") || table.hasAll("LST_DATE"))
+                && UscrnProduct.named(table) != null);
     if (headed == null) {
       return headless(sample);
     }

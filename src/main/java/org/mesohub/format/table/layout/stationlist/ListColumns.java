@@ -122,13 +122,11 @@ public final class ListColumns {
     settleSensor();
     this.heightUnit = heightUnit();
     roles.forEach((role, index) -> report.role(meaning(role), index));
-    names.forEach(
-        (index, name) -> {
-          if (!roles.containsValue(index)
-              && (!taken.contains(index) || renamed.containsKey(index))) {
-            addAttribute(index, name, report);
-          }
-        });
+    names.forEach((index, name) -> {
+      if (!roles.containsValue(index) && (!taken.contains(index) || renamed.containsKey(index))) {
+        addAttribute(index, name, report);
+      }
+    });
     report.send();
     this.periods =
         roles.containsKey(Role.FROM) || roles.containsKey(Role.TO)
@@ -138,14 +136,13 @@ public final class ListColumns {
 
   /** Beside one end of a period, a heading that would be an attribute gives the other. */
   private void pair(Role present, Role missing, String keys) {
-    names.forEach(
-        (index, name) -> {
-          if (roles.containsKey(present)
-              && Heading.of(name).key().matches(keys)
-              && ListPeriods.mayHoldTimes(table, index)) {
-            roles.putIfAbsent(missing, index);
-          }
-        });
+    names.forEach((index, name) -> {
+      if (roles.containsKey(present)
+          && Heading.of(name).key().matches(keys)
+          && ListPeriods.mayHoldTimes(table, index)) {
+        roles.putIfAbsent(missing, index);
+      }
+    });
   }
 
   /** A column "sensor" has the model if another has the variable; otherwise it may have that. */

@@ -141,11 +141,10 @@ public final class StationListLayout implements TableLayout {
         table.headings().stream().filter(heading -> !heading.equals(table.heading(id))).toList();
     return rest.stream().anyMatch(StationListLayout::isRecord)
         && rest.stream()
-            .allMatch(
-                heading ->
-                    isRecord(heading)
-                        || position(heading).isPresent()
-                        || KeyHeadings.NETWORK.contains(heading.key()));
+            .allMatch(heading ->
+                isRecord(heading)
+                    || position(heading).isPresent()
+                    || KeyHeadings.NETWORK.contains(heading.key()));
   }
 
   private static boolean isRecord(Heading heading) {
@@ -190,19 +189,17 @@ public final class StationListLayout implements TableLayout {
                 : KeyField.network(table.context(), network));
     var report = new ColumnReport(table);
     report.role("the station", id);
-    TEXTS.forEach(
-        (field, keys) -> {
-          int index = table.indexOfKey(keys);
-          list.text(
-              field,
-              index < 0 && field == Field.NAME
-                  ? table.indexWhere(
-                      i ->
-                          StationHint.NAME.matches(table.heading(i))
-                              || StationHint.ANY_NAME.matches(table.heading(i)))
-                  : index,
-              "");
-        });
+    TEXTS.forEach((field, keys) -> {
+      int index = table.indexOfKey(keys);
+      list.text(
+          field,
+          index < 0 && field == Field.NAME
+              ? table.indexWhere(i ->
+                  StationHint.NAME.matches(table.heading(i))
+                      || StationHint.ANY_NAME.matches(table.heading(i)))
+              : index,
+          "");
+    });
     for (int i = 0; i < table.width(); i++) {
       Optional<Column> column = position(table.heading(i));
       if (column.isPresent()) {

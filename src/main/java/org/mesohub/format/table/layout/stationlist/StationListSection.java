@@ -154,15 +154,14 @@ public final class StationListSection implements TableSection {
     var described =
         new StationRecord(
             key,
-            Description.from(
-                field ->
-                    switch (field) {
-                      case LATITUDE -> Objects.toString(position.get("latitude"), "");
-                      case LONGITUDE -> Objects.toString(position.get("longitude"), "");
-                      case ELEVATION -> Objects.toString(position.get(ELEVATION), "");
-                      case STATUS -> status(text(field, row));
-                      case NAME, STATE, COUNTRY, NETWORK_NAME, TIME_ZONE -> text(field, row);
-                    }));
+            Description.from(field ->
+                switch (field) {
+                  case LATITUDE -> Objects.toString(position.get("latitude"), "");
+                  case LONGITUDE -> Objects.toString(position.get("longitude"), "");
+                  case ELEVATION -> Objects.toString(position.get(ELEVATION), "");
+                  case STATUS -> status(text(field, row));
+                  case NAME, STATE, COUNTRY, NETWORK_NAME, TIME_ZONE -> text(field, row);
+                }));
     String fault = described.fault();
     return fault == null ? add(row, described) : fault;
   }

@@ -87,15 +87,14 @@ class MappedTableTest {
             .read();
 
     assertThat(read.stations)
-        .extracting(
-            station ->
-                "%s %s %s %s %s"
-                    .formatted(
-                        station.key(),
-                        station.name(),
-                        station.country(),
-                        station.latitude(),
-                        station.elevation()))
+        .extracting(station ->
+            "%s %s %s %s %s"
+                .formatted(
+                    station.key(),
+                    station.name(),
+                    station.country(),
+                    station.latitude(),
+                    station.elevation()))
         .containsExactly("dwd/7 Hof DE 50.31 304.80");
   }
 

@@ -303,17 +303,16 @@ public class IsdTest {
     assertThat(
             Stream.of(HISTORY, String.join("\n", ghcn))
                 .flatMap(text -> TextInput.of(text).read().stations.stream())
-                .map(
-                    s ->
-                        "%s %s %s %s %s %s %s"
-                            .formatted(
-                                s.key().station(),
-                                s.name(),
-                                s.state(),
-                                s.country(),
-                                s.latitude(),
-                                s.longitude(),
-                                s.elevation())))
+                .map(s ->
+                    "%s %s %s %s %s %s %s"
+                        .formatted(
+                            s.key().station(),
+                            s.name(),
+                            s.state(),
+                            s.country(),
+                            s.latitude(),
+                            s.longitude(),
+                            s.elevation())))
         .containsExactly(
             "72999900001 A FIELD IA US 41.500 -93.250 290.0",
             "01099000002 A CAPE  NO 70.500 8.500 null",

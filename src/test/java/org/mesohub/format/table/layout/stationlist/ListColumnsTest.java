@@ -26,11 +26,10 @@ class ListColumnsTest {
   private static List<String> periods(Collected list) {
     return list.stations.stream()
         .map(station -> station.details().period())
-        .map(
-            period ->
-                time(period.fromMicros(), TimeRange.TIME_MIN_MICROS)
-                    + "/"
-                    + time(period.toMicros(), TimeRange.TIME_END_MICROS))
+        .map(period ->
+            time(period.fromMicros(), TimeRange.TIME_MIN_MICROS)
+                + "/"
+                + time(period.toMicros(), TimeRange.TIME_END_MICROS))
         .toList();
   }
 
