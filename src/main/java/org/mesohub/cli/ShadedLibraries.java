@@ -30,8 +30,8 @@ final class ShadedLibraries {
           List.of("it.unimi.dsi/fastutil@8.5.19"),
           "parquet-format-structures-1.18.2.jar",
           List.of("org.apache.thrift/libthrift@0.25.0"),
-          "prometheus-metrics-exposition-formats-1.7.0.jar",
-          List.of("com.google.protobuf/protobuf-java@4.35.0"),
+          "prometheus-metrics-exposition-formats-1.10.0.jar",
+          List.of("com.google.protobuf/protobuf-java@4.36.2"),
           "ratis-thirdparty-misc-1.1.0.jar",
           List.of(
               "com.google.protobuf/protobuf-java@3.25.9",

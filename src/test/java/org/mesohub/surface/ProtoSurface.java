@@ -27,7 +27,7 @@ public final class ProtoSurface {
         ClassFiles.beside(Mesohub.class, name -> name.startsWith("org.mesohub.proto."))) {
       // One generated class builds the descriptor of each file.
       if (ClassFiles.mentions(type, "internalBuildGeneratedFileFrom")) {
-        files.add((FileDescriptor) type.getMethod("getDescriptor").invoke(null));
+        files.add((FileDescriptor) type.getField("descriptor").get(null));
       }
     }
     return files;

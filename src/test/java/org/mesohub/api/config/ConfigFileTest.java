@@ -167,7 +167,7 @@ class ConfigFileTest {
         "{data: a, data: b} | data: given twice, first in line 1",
         "data: {a: [} | not valid YAML",
         "- 1 | a list; expected keys with values",
-        "networks: {aliases: {a: b, b: c}} | 'b' is an alias and an id",
+        "networks: {aliases: {a: b, b: c}} | '''b'' is an alias and an id'",
         "security: {allowedHosts: ['http://a.example']} | security.allowedHosts[0]:"
             + " 'http://a.example'; expected a host name without scheme and port",
         "security: {tokens: x} | security.tokens: 'x'; expected a list",

@@ -1,5 +1,6 @@
 package org.mesohub.weather.statistics;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.mesohub.observation.Day;
 
 /** True weather, as any mix of a logger's tables reports it. Times are minutes from its start. */
+@Tag("long")
 class MixedTablesTest {
   private static final int DAY = 1_440;
   private static final int MINUTES = 16 * DAY;

@@ -120,7 +120,7 @@ class GroupByTest {
       int sign = 2 * i - 1;
       Row best =
           rows.stream()
-              .reduce((a, b) -> sign * b.value().compareTo(a.value()) >= 0 ? b : a)
+              .reduce((a, b) -> sign * Integer.signum(b.value().compareTo(a.value())) >= 0 ? b : a)
               .orElseThrow();
       Extremes extremes = all.extremes.get(i);
       assertThat(extremes.value(group)).as(seed).isEqualTo(new Decimal(best.unscaled, best.state));
