@@ -23,8 +23,8 @@ WORKDIR /var/lib/mesohub
 VOLUME /var/lib/mesohub
 EXPOSE 8080
 # The heap follows the container's memory. Out of memory, the node exits with 3, for the restart policy to act on.
-# The limits for inlining let the optimizing compiler finish sooner.
-ENV JAVA_TOOL_OPTIONS="-XX:+ExitOnOutOfMemoryError -XX:MaxRAMPercentage=50 \
+# The limits for inlining let the optimizing compiler finish sooner. Without the option for Unsafe, the JVM warns of libraries.
+ENV JAVA_TOOL_OPTIONS="-XX:+ExitOnOutOfMemoryError -XX:MaxRAMPercentage=50 --sun-misc-unsafe-memory-access=allow \
 -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=700 \
 -Xshare:auto -XX:SharedArchiveFile=/opt/mesohub/mesohub.jsa"
 HEALTHCHECK --interval=5s --timeout=6s --start-period=90s \

@@ -184,7 +184,7 @@ final class ServeCommand implements Callable<Integer> {
       throw CliException.usage(String.valueOf(e.getMessage()));
     }
     Thread.setDefaultUncaughtExceptionHandler(ServeCommand::threadDied);
-    CompletableFuture<Void> watched = OutOfMemoryExit.install(System.err);
+    CompletableFuture<Void> watched = OutOfMemoryExit.install();
 
     Footprint.limitCompiler();
     certificateProblem(supervisor.config()).ifPresent(LOG::error);

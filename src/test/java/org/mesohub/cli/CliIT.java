@@ -3,6 +3,7 @@ package org.mesohub.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.grpc.common.GrpcStatus;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
 import org.mesohub.grpc.BatchCodec;
@@ -303,6 +305,27 @@ class CliIT {
       return Files.writeString(folder.resolve(name), "content of " + name).toString();
     } catch (IOException e) {
       throw new IllegalStateException(e);
+    }
+  }
+
+  @Test
+  @Timeout(60)
+  void a_web_page_in_place_of_a_node_ends_the_command() throws Exception {
+    Vertx vertx = Vertx.vertx();
+    try {
+      int port =
+          vertx
+              .createHttpServer()
+              .requestHandler(request ->
+                  request.response().putHeader("content-type", "text/html").end("<p>Hello"))
+              .listen(0, "127.0.0.1")
+              .await()
+              .actualPort();
+
+      assertThat(run("days", "--node", "127.0.0.1:" + port)).isNotZero();
+      assertThat(text(err)).contains("the response is not gRPC");
+    } finally {
+      vertx.close().await();
     }
   }
 

@@ -6,6 +6,8 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import com.sun.management.HotSpotDiagnosticMXBean;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -46,11 +48,13 @@ public final class OutOfMemoryExit {
 
   private static final org.slf4j.Logger LOG = LoggerFactory.getLogger(OutOfMemoryExit.class);
 
-  private final PrintStream log;
+  /** Unbuffered, so that an empty write loads the same classes as a real one. */
+  private final PrintStream log =
+      new PrintStream(new FileOutputStream(FileDescriptor.err), false, StandardCharsets.UTF_8);
+
   private final Runtime runtime = Runtime.getRuntime();
 
-  private OutOfMemoryExit(PrintStream log) {
-    this.log = log;
+  private OutOfMemoryExit() {
     // Loads the classes for the last line and for halting, which would fail in a full heap.
     log.write(LAST_LINE, 0, 0);
     var hook = new Thread(() -> {});
@@ -61,11 +65,10 @@ public final class OutOfMemoryExit {
   /**
    * Installs the checks for the life of the process, ahead of any uncaught-exception handler.
    *
-   * @param log receives the last message and its stack trace
    * @return completes once direct memory is watched too, which takes up to a second
    */
-  public static CompletableFuture<Void> install(PrintStream log) {
-    var exit = new OutOfMemoryExit(log);
+  public static CompletableFuture<Void> install() {
+    var exit = new OutOfMemoryExit();
     Thread.UncaughtExceptionHandler previous = Thread.getDefaultUncaughtExceptionHandler();
     Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
       exit.check(failure);

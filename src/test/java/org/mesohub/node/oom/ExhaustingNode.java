@@ -25,7 +25,7 @@ public final class ExhaustingNode {
     if (args.length > 1) {
       Mesohub.main(new String[] {"serve", "--config", args[1]});
     } else {
-      OutOfMemoryExit.install(System.err).join();
+      OutOfMemoryExit.install().join();
     }
     var error = new OutOfMemoryError("unable to create native thread");
     switch (args[0]) {

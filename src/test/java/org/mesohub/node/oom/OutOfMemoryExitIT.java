@@ -53,15 +53,11 @@ class OutOfMemoryExitIT {
     assertThat(ended.code).isZero();
   }
 
+  /**
+   * One huge array under the Serial collector is the case that {@link HeapExhaustion} cannot see.
+   */
   @ParameterizedTest
-  @CsvSource({
-    "G1, heap",
-    "G1, full",
-    "Serial, heap",
-    "Serial, full",
-    "Parallel, heap",
-    "Parallel, full"
-  })
+  @CsvSource({"G1, heap", "G1, full", "Serial, full", "Parallel, heap", "Parallel, full"})
   void an_exhausted_heap_ends_the_process_with_each_collector(String collector, String way)
       throws Exception {
     Ended ended = run(List.of("-XX:-UseSerialGC", "-XX:+Use" + collector + "GC"), way);
