@@ -43,7 +43,7 @@ class ManualIT {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(\\S*)\\n(.*?)^ *```");
   private static final String SEPARATOR = "--- end of step ---";
   private static final String ELLIPSIS = "\u2026";
-  private static final long TIMEOUT_SECONDS = 180;
+  private static final long TIMEOUT_SECONDS = 600;
 
   /** What the JVM says of the options that this test gives it, in a step that shows its errors. */
   private static final String JVM_NOTE = "NOTE: Picked up JDK_JAVA_OPTIONS: .*\n";

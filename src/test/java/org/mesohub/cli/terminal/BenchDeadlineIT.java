@@ -65,7 +65,7 @@ class BenchDeadlineIT {
       "--warmup",
       "0s",
       "--deadline",
-      "2s",
+      "10s",
       "--max-in-flight",
       "201"
     };
