@@ -15,6 +15,8 @@ unset MESOHUB_JOIN MESOHUB_CA
 port="${MESOHUB_PORT:-8080}"
 data="${MESOHUB_DATA:-$PWD/data}"
 jar=target/mesohub.jar
+# Without the option, the JVM warns of libraries that use Unsafe.
+java=(java --sun-misc-unsafe-memory-access=allow)
 start_seconds_max=120
 feed_seconds=300
 
@@ -38,7 +40,7 @@ case "$*" in
   --federation)
     install_missing
     build
-    PATH="$PWD/deploy:$PATH" exec java -jar "$jar" demo
+    PATH="$PWD/deploy:$PATH" exec "${java[@]}" -jar "$jar" demo
     ;;
   *) fail "unknown arguments '$*'; the only option is --federation" ;;
 esac
@@ -68,7 +70,7 @@ fi
 
 install_missing
 build
-mesohub() { java -jar "$jar" "$@"; }
+mesohub() { "${java[@]}" -jar "$jar" "$@"; }
 
 [ -e node.yaml ] || cat >node.yaml <<'END'
 # The node of deploy/quickstart.sh. Add your own keys; conf/node.yaml describes them all.
@@ -78,7 +80,7 @@ data: "${MESOHUB_DATA:-./data}"
 END
 # In a process group of its own, so that Ctrl-C reaches this script first and the node is ended in order.
 set -m
-MESOHUB_PORT="$port" MESOHUB_DATA="$data" java -jar "$jar" serve --config "$PWD/node.yaml" &
+MESOHUB_PORT="$port" MESOHUB_DATA="$data" "${java[@]}" -jar "$jar" serve --config "$PWD/node.yaml" &
 node=$!
 set +m
 
