@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -131,7 +132,8 @@ public final class ConditionProbe {
     if (own != null && own.hasValue(batch, row)) {
       return own.value(batch, row);
     }
-    int sign = condition.op() == Condition.Op.LT || condition.op() == Condition.Op.LE ? -1 : 1;
+    boolean isBelow = condition.op() == Condition.Op.LT || condition.op() == Condition.Op.LE;
+    BinaryOperator<BigDecimal> further = isBelow ? BigDecimal::min : BigDecimal::max;
     String unit = shownUnit;
     BigDecimal extreme = null;
     for (int column : tested) {
@@ -145,7 +147,7 @@ public final class ConditionProbe {
       unit = unit.isEmpty() ? cells.column().unit() : unit;
       if (Units.convertible(cells.column().unit(), unit)) {
         BigDecimal number = number(cells, row, unit);
-        extreme = extreme == null ? number : sign > 0 ? extreme.max(number) : extreme.min(number);
+        extreme = extreme == null ? number : further.apply(extreme, number);
       }
     }
     return new Value(extreme == null ? "" : extreme.toPlainString(), unit);
