@@ -145,6 +145,33 @@ class SummaryPatchTest {
     assertThat(stored()).isEqualTo(Map.of(A, 60L, B, 61L));
   }
 
+  @Test
+  void a_client_that_polls_gets_each_of_its_recipes_built() throws IOException {
+    List<DaySummaries.Recipe> recipes = List.of(RECIPE, new DaySummaries.Recipe(List.of("other")));
+    offer(recipes, true);
+    build();
+
+    var built = new HashSet<Object>();
+    for (int turn = 0; turn < recipes.size(); turn++) {
+      offer(recipes, false);
+      TileStore.Job first = keeper.get().jobs(world.state()).getFirst();
+      first.run(true, Runnable::run, () -> {});
+      built.add(first.key());
+    }
+
+    assertThat(built).hasSameSizeAs(recipes);
+  }
+
+  @Test
+  void a_build_after_a_commit_elsewhere_leaves_the_files_of_running_reads() throws IOException {
+    Set<String> before = Set.copyOf(tiles.files());
+    world.putInline(List.of(row(A, START - 100 * Day.MICROS)));
+    offer(List.of(RECIPE), false);
+
+    assertThat(build()).containsExactlyInAnyOrder(A, B);
+    assertThat(tiles.files()).containsAll(before).hasSize(before.size() + 2);
+  }
+
   /** Runs the jobs that are due, and returns the stations that they summarize. */
   private Set<StationKey> build() throws IOException {
     summarized.clear();
@@ -159,13 +186,18 @@ class SummaryPatchTest {
 
   /** The counts that a read is offered in place of rows. */
   private Map<StationKey, Long> stored() {
+    return offer(List.of(RECIPE), true);
+  }
+
+  /** A read that takes the counts of some recipes, or declines them as outdated. */
+  private Map<StationKey, Long> offer(List<DaySummaries.Recipe> recipes, boolean takes) {
     var counts = new HashMap<StationKey, Long>();
     try (Answer answer = engine.open(world.state(), ALL)) {
       answer.offerSummaries(
           new DaySummaries.Reader() {
             @Override
             public List<DaySummaries.Recipe> recipes(Query query) {
-              return List.of(RECIPE);
+              return recipes;
             }
 
             @Override
@@ -181,8 +213,15 @@ class SummaryPatchTest {
             @Override
             public boolean skip(
                 StationKey station, TimeRange days, List<Map<String, DayBlock>> blocks) {
-              counts.put(station, blocks.get(0).get("rows").columns()[0][0]);
-              return true;
+              if (takes) {
+                counts.put(station, blocks.get(0).get("rows").columns()[0][0]);
+              }
+              return takes;
+            }
+
+            @Override
+            public boolean isOutdated() {
+              return !takes;
             }
           });
       for (AnswerBatch batch; (batch = answer.next()) != null; ) {

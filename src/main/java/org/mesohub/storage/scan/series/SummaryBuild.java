@@ -71,7 +71,8 @@ record SummaryBuild(
     var head =
         new SummaryFile.Head(recipe, edits.renames, edits.rules(range), records, found == null);
     long[] stamps = DayStamps.of(at, range, null).stamps;
-    String hash = TilePeriod.hash(range, Arrays.toString(stamps), head);
+    // Held values come from before the range, so only the commit separates two builds of its rows.
+    String hash = TilePeriod.hash(range, Arrays.toString(stamps), head, at.commit());
     var manifest = new PeriodManifest(range, stamps, 0, Set.of(), Set.of(), true, Set.of());
     var files = new TileSet(prefix + hash.substring(prefix.length()), manifest, at);
     Map<StationKey, SummaryFile.Entry> entries = found == null ? Map.of() : found;

@@ -3,13 +3,13 @@ package org.mesohub.storage.scan.series;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,9 +40,18 @@ public final class SummaryKeeper implements TileStore.Maintainer {
   /** Days on which one set of each recipe is valid, at the stations that it holds. */
   record Span(TimeRange days, List<SummarySet> sets, EditStamps edits) {}
 
+  private record Request(Recipe recipe, TimeRange period) {}
+
   private final PeriodFiles tiles;
   private final SummaryBuild build;
-  private final Map<TimeRange, Set<Recipe>> requests = new ConcurrentHashMap<>();
+
+  /**
+   * Each has its place in the queue. A read asks again for all of its recipes until the last one is
+   * built, so any fixed order would let a client that polls starve that one.
+   */
+  private final Map<Request, Long> requests = new ConcurrentHashMap<>();
+
+  private final AtomicLong places = new AtomicLong();
 
   /** Those of one recipe are disjoint and ascending. Changed only by the thread that builds. */
   private final Map<Recipe, List<SummarySet>> sets = new ConcurrentHashMap<>();
@@ -122,12 +131,14 @@ public final class SummaryKeeper implements TileStore.Maintainer {
 
   /** Asks for a build, even if a valid set exists. */
   void request(Recipe recipe, TimeRange period) {
-    requests.computeIfAbsent(period, absent -> ConcurrentHashMap.newKeySet()).add(recipe);
+    requests.computeIfAbsent(new Request(recipe, period), absent -> places.getAndIncrement());
   }
 
   private Set<Recipe> recipes(TimeRange period) {
     var recipes = new LinkedHashSet<>(build.summaries().defaults());
-    recipes.addAll(requests.getOrDefault(period, Set.of()));
+    requests.keySet().stream()
+        .filter(one -> one.period.equals(period))
+        .forEach(one -> recipes.add(one.recipe));
     sets.keySet().stream().filter(one -> !overlapping(one, period).isEmpty()).forEach(recipes::add);
     return recipes;
   }
@@ -148,7 +159,7 @@ public final class SummaryKeeper implements TileStore.Maintainer {
       load(at);
     }
     List<TimeRange> periods = periods(at, TimeRange.ALL).stream().map(TilePeriod::range).toList();
-    requests.keySet().retainAll(periods);
+    requests.keySet().removeIf(one -> !periods.contains(one.period));
     for (SummarySet set : sets.values().stream().flatMap(List::stream).toList()) {
       TileSet files = set.files();
       if (!store().files().contains(files.keyFile()) || periods.stream().noneMatch(set::overlaps)) {
@@ -198,7 +209,7 @@ public final class SummaryKeeper implements TileStore.Maintainer {
 
   @Override
   public List<TileStore.Job> jobs(CatalogueState at) {
-    var jobs = new ArrayList<TileStore.Job>();
+    var jobs = new ArrayList<SummaryJob>();
     for (TilePeriod period : periods(at, TimeRange.ALL)) {
       jobs.addAll(
           0,
@@ -207,7 +218,8 @@ public final class SummaryKeeper implements TileStore.Maintainer {
               .filter(job -> job.isStale || (period.files() != null && job.isLacking()))
               .toList());
     }
-    return jobs;
+    jobs.sort(Comparator.comparingLong(job -> job.place));
+    return List.copyOf(jobs);
   }
 
   private final class SummaryJob implements TileStore.Job {
@@ -216,12 +228,14 @@ public final class SummaryKeeper implements TileStore.Maintainer {
     private final TimeRange period;
     private final List<SummarySet> before;
     private final boolean isStale;
+    private final long place;
 
     SummaryJob(CatalogueState at, Recipe recipe, TimeRange period) {
       this.at = at;
       this.recipe = recipe;
       this.period = period;
       this.before = overlapping(recipe, period);
+      this.place = requests.getOrDefault(new Request(recipe, period), Long.MAX_VALUE);
       this.isStale =
           !before.isEmpty()
               && !(before.get(0).holdsAll(edits(at))
@@ -244,7 +258,7 @@ public final class SummaryKeeper implements TileStore.Maintainer {
 
     @Override
     public boolean isRequested() {
-      return requests.getOrDefault(period, Set.of()).contains(recipe);
+      return requests.containsKey(new Request(recipe, period));
     }
 
     @Override
@@ -267,7 +281,7 @@ public final class SummaryKeeper implements TileStore.Maintainer {
         SummarySet built = build.run(at, recipe, period, outdated, edits(at), prefix, checkpoint);
         replace(recipe, period, List.of(built));
       }
-      requests.getOrDefault(period, new HashSet<>()).remove(recipe);
+      requests.remove(new Request(recipe, period));
     }
 
     @Override
