@@ -30,7 +30,6 @@ import org.mesohub.observation.ObservationBatch;
 public final class Readers {
   private static final int ROUNDS = 5;
   private static final int WARMUP = 3;
-  private static final int PIECE_BYTES = 256 << 10;
   private static final int STATIONS = 200;
 
   /** A block of readers.txt: a name, header lines, and a last line that formats each row. */
@@ -143,13 +142,9 @@ public final class Readers {
       long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
       var counter = new Counter();
       FormatReader reader = FormatReaders.detect(ReaderOptions.DEFAULTS.withHints(hints), counter);
-      for (int at = 0; at < file.length; at += PIECE_BYTES) {
-        reader.feed(file, at, Math.min(PIECE_BYTES, file.length - at));
-      }
-      reader.finish();
+      format = reader.read(file);
       seconds[round] =
           (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start) / 1e9;
-      format = reader.format();
       if (counter.rows != rows) {
         throw new IllegalStateException(template.name + " gave " + counter.rows + " rows");
       }

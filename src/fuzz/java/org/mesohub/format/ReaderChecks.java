@@ -49,16 +49,9 @@ public final class ReaderChecks {
     String end = "end";
     FormatReader reader = FormatReaders.detect(OPTIONS.withHints(hints), sink);
     try {
-      for (int at = 0; at < input.length; at += piece) {
-        byte[] copy = Arrays.copyOfRange(input, at, Math.min(input.length, at + piece));
-        reader.feed(copy, 0, copy.length);
-        Arrays.fill(copy, (byte) '#');
-      }
-      reader.finish();
+      Pieces.of(input, piece).readBy(reader);
     } catch (FormatException e) {
       return failed(e);
-    } finally {
-      reader.close();
     }
     return told(sink, end);
   }

@@ -31,7 +31,6 @@ public class FormatBenchmark {
   /** Rows of the files, cut to this number. */
   static final int ROWS = 20_000;
 
-  private static final int PIECE_BYTES = 64 * 1024;
 
   private byte[] mesowest = new byte[0];
   private byte[] csv = new byte[0];
@@ -72,8 +71,7 @@ public class FormatBenchmark {
                 throw new IllegalStateException(reject.reason());
               }
             });
-    reader.feed(mesowest, 0, mesowest.length);
-    reader.finish();
+    reader.read(mesowest);
     var text = new ByteBuilder(1 << 22);
     write(new ContractCsvWriter(), text);
     csv = text.toBytes();
@@ -169,10 +167,7 @@ public class FormatBenchmark {
   static long read(byte[] file, SourceHints hints) {
     var sink = new Drop();
     FormatReader reader = FormatReaders.detect(ReaderOptions.DEFAULTS.withHints(hints), sink);
-    for (int at = 0; at < file.length; at += PIECE_BYTES) {
-      reader.feed(file, at, Math.min(PIECE_BYTES, file.length - at));
-    }
-    reader.finish();
+    reader.read(file);
     return sink.rows;
   }
 

@@ -2,13 +2,13 @@ package org.mesohub.format;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.mesohub.format.binary.container.InputSpool;
+import org.mesohub.format.text.ArrayInput;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.notice.PutCode;
 
@@ -23,33 +23,25 @@ final class AcceptingReader implements FormatReader {
   /** A refusal ends a trial, so each table of an archive may need its own. */
   private static final int TRIALS_MAX = 16;
 
-  private static final int PIECE_BYTES = 64 << 10;
   private static final int STATION_BYTES = 256;
 
   private final ReaderOptions options;
   private final RowSink sink;
-  private final InputSpool spool;
   private final List<Question> accepted = new ArrayList<>();
   private final List<Question> contradictions = new ArrayList<>();
-  private String format = "";
   private int tables;
 
   AcceptingReader(ReaderOptions options, RowSink sink) {
     this.options = options;
     this.sink = sink;
-    this.spool = new InputSpool(options.temporary());
   }
 
   @Override
-  public void feed(byte[] buf, int off, int len) {
-    spool.append(buf, off, len);
-  }
-
-  @Override
-  public void finish() {
-    try (spool) {
+  public String read(InputStream in) throws IOException {
+    try (var spool = new InputSpool(options.temporary())) {
+      spool.append(in);
       int trials = 1;
-      while ((accepted.addAll(newProposals()) || revise()) && trials < TRIALS_MAX) {
+      while ((accepted.addAll(newProposals(spool)) || revise()) && trials < TRIALS_MAX) {
         trials++;
       }
       if (tables > 1) {
@@ -60,16 +52,16 @@ final class AcceptingReader implements FormatReader {
                 || one.proposal().matches("(?sm).*^(station|zone) *:.*"));
       }
       accepted.forEach(sink::accepted);
-      read(FormatReaders.readOnce(answered(), sink));
+      return FormatReaders.readOnce(answered(), sink).read(metered(spool));
     }
   }
 
-  private List<Question> newProposals() {
+  private List<Question> newProposals(InputSpool spool) throws IOException {
     tables = 0;
     contradictions.clear();
     try {
       // Without the known stations, which serve one reader.
-      read(new AskingReader(answered().withDefaultNetwork(options.defaultNetwork()), new Trial()));
+      new AskingReader(answered().withDefaultNetwork(options.defaultNetwork()), new Trial()).read(metered(spool));
       return List.of();
     } catch (FormatException e) {
       List<Question> proposed =
@@ -147,30 +139,15 @@ final class AcceptingReader implements FormatReader {
         .strip();
   }
 
-  private void read(FormatReader reader) {
-    try (InputStream in = spool.stream(0)) {
-      var piece = new byte[PIECE_BYTES];
-      for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
-        reader.feed(piece, 0, length);
+  private InputStream metered(InputSpool spool) {
+    InputStream in = spool.stream(0);
+    return new ArrayInput() {
+      @Override
+      protected int readSome(byte[] into, int off, int len) throws IOException {
         sink.checkpoint(0);
+        return in.read(into, off, len);
       }
-      reader.finish();
-      format = reader.format();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read a temporary file", e);
-    } finally {
-      reader.close();
-    }
-  }
-
-  @Override
-  public String format() {
-    return format;
-  }
-
-  @Override
-  public void close() {
-    spool.close();
+    };
   }
 
   /** Drops what is read, within the put's limits on memory and work. */

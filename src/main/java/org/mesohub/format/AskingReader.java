@@ -1,5 +1,7 @@
 package org.mesohub.format;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -45,13 +47,8 @@ final class AskingReader extends ForwardingSink implements FormatReader {
   }
 
   @Override
-  public void feed(byte[] buf, int off, int len) {
-    read(() -> reader.feed(buf, off, len));
-  }
-
-  @Override
-  public void finish() {
-    read(reader::finish);
+  public String read(InputStream in) throws IOException {
+    String format = readCollecting(in);
     if (!questions.isEmpty()) {
       throw FormatException.asking(
           questions.iterator().next().reason()
@@ -60,11 +57,12 @@ final class AskingReader extends ForwardingSink implements FormatReader {
           List.copyOf(questions),
           null);
     }
+    return format;
   }
 
-  private void read(Runnable step) {
+  private String readCollecting(InputStream in) throws IOException {
     try {
-      step.run();
+      return reader.read(in);
     } catch (FormatException e) {
       e.questions()
           .forEach(one -> proposed(one.headings().isEmpty() ? current : one.headings(), one));
@@ -75,13 +73,4 @@ final class AskingReader extends ForwardingSink implements FormatReader {
     }
   }
 
-  @Override
-  public String format() {
-    return reader.format();
-  }
-
-  @Override
-  public void close() {
-    reader.close();
-  }
 }

@@ -1,33 +1,29 @@
 package org.mesohub.format;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+
 /**
- * A parser that is fed bytes as they arrive, in pieces of any size, and hands rows to its {@link
- * RowSink} as soon as a batch is full. Not thread-safe: one caller at a time. After an exception
- * the reader is dead: it must not be fed again and gives nothing more. Exceptions of the sink pass
- * through.
+ * Reads one input, and hands rows to its {@link RowSink} as soon as a batch is full. Exceptions of
+ * the sink pass through.
  */
 public interface FormatReader {
   /**
-   * Takes the next bytes; the array may be reused after the call.
+   * Reads the input once, and leaves it open.
    *
+   * @return the name of its format, such as {@code mesowest}
    * @throws FormatException when the input as a whole cannot be read
    */
-  void feed(byte[] buf, int off, int len);
+  String read(InputStream in) throws IOException;
 
-  /**
-   * Says that the input has ended; hands over what is left.
-   *
-   * @throws FormatException when the input ended too early or was empty
-   */
-  void finish();
-
-  /** The name of the detected format, such as {@code mesowest}; empty before it is known. */
-  String format();
-
-  /**
-   * Releases the temporary files and native memory of an input that is abandoned; without this call
-   * the garbage collector does. Not needed after {@link #finish} or an exception. May be repeated,
-   * but not while another method runs.
-   */
-  default void close() {}
+  /** Reads an input that is in memory. */
+  default String read(byte[] input) {
+    try {
+      return read(new ByteArrayInputStream(input));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 }

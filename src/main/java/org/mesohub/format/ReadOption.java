@@ -15,6 +15,7 @@ public enum ReadOption {
   TIME_FORMAT("--time-format", "its format defines how times are written"),
   DECIMAL("--decimal", "its format defines how numbers are written"),
   INTERVAL("--table-interval", "it is not a logger table with averages, extremes or totals"),
+  ENCODING("--encoding", "it is not a text file"),
   @Internal
   SHEET("--sheet", "it is not a workbook");
 

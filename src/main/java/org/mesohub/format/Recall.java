@@ -13,6 +13,9 @@ public interface Recall {
   /** Subject of the setting for the order of day and month, which is no line of a mapping. */
   String DATE_ORDER = "#dates";
 
+  /** Subject of the setting for the encoding of a text that is not UTF-8. */
+  String ENCODING = "#encoding";
+
   /** Before the name of a logger's table: subject of the setting for its interval in seconds. */
   String INTERVAL = "#interval ";
 

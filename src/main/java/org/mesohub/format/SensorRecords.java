@@ -1,7 +1,9 @@
 package org.mesohub.format;
 
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.FieldMeaning;
 
 /** The sensor records that readers may consult. */
@@ -35,6 +37,11 @@ public interface SensorRecords {
   /** What curators have said about the fields of a network. */
   default FieldChanges fields(String network) {
     return FieldChanges.NONE;
+  }
+
+  /** The encoding of earlier files of the table that a text begins with; null for none. */
+  default @Nullable Charset encoding(String network, byte[] head) {
+    return null;
   }
 
   /** The lines of the answer for a console's field; may be empty. */

@@ -141,9 +141,19 @@ public class BadInputTest {
   }
 
   @Test
+  void a_gzip_header_without_an_end_is_not_held() {
+    byte[] file = new byte[2 << 20];
+    Arrays.fill(file, (byte) 'n');
+    System.arraycopy(gzip(FILE), 0, file, 0, 10);
+    file[3] = 8;
+
+    refused(file, "a header has more than 1048576 bytes");
+  }
+
+  @Test
   void gzip_headers_may_hold_names_comments_and_extra_fields() {
     byte[] plain = gzip(FILE);
-    byte[] extras = {4, 0, 'a', 'b', 'c', 'd', 'n', 'a', 0, 'c', 0, 1, 2};
+    byte[] extras = {5, 0, 'a', 'b', 1, 0, 'c', 'n', 'a', 0, 'c', 0, 1, 2};
     byte[] head = Arrays.copyOf(plain, 10);
     head[3] = 2 | 4 | 8 | 16;
     byte[] file = concat(concat(head, extras), Arrays.copyOfRange(plain, 10, plain.length));

@@ -94,11 +94,11 @@ public final class Collected implements RowSink {
     return of(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  public static Collected of(ReaderOptions options, Consumer<FormatReader> feed) {
+  public static Collected of(ReaderOptions options, Consumer<Pieces> feed) {
     var sink = new Collected();
-    FormatReader reader = FormatReaders.detect(options, sink);
-    feed.accept(reader);
-    reader.finish();
+    var input = new Pieces();
+    feed.accept(input);
+    input.readBy(FormatReaders.detect(options, sink));
     return sink;
   }
 

@@ -82,12 +82,9 @@ public final class ReadCost {
       FormatException refusal = null;
       FormatReader reader = FormatReaders.detect(options, meter);
       try {
-        reader.feed(input, 0, input.length);
-        reader.finish();
+        reader.read(input);
       } catch (FormatException e) {
         refusal = e;
-      } finally {
-        reader.close();
       }
       bytes += THREADS.getCurrentThreadAllocatedBytes();
       nanos += THREADS.getCurrentThreadCpuTime();

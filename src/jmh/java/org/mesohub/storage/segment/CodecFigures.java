@@ -68,8 +68,7 @@ public final class CodecFigures {
                 @Override
                 public void reject(Reject reject) {}
               });
-      reader.feed(file, 0, file.length);
-      reader.finish();
+      reader.read(file);
     }
     return Sorter.concat(parts);
   }

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FieldChanges;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.observation.TimeExpression;
@@ -165,6 +166,18 @@ public record RecordedTable(
     ofPuts(stations).forEach(entry -> all.putAll(entry.getSettingsMap()));
     all.values().removeIf(String::isEmpty);
     return all;
+  }
+
+  /** A station's setting if it has that, else the last one of any station; null for none. */
+  public @Nullable String latestSetting(String subject, String station) {
+    String own = station.isEmpty() ? null : settings(List.of(station)).get(subject);
+    return own != null
+        ? own
+        : stored.getEntriesList().reversed().stream()
+            .map(entry -> entry.getSettingsOrDefault(subject, ""))
+            .filter(value -> !value.isEmpty())
+            .findFirst()
+            .orElse(null);
   }
 
   /**

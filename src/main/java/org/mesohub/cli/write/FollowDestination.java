@@ -10,8 +10,10 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.StopSignal;
+import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.input.feed.Receipts;
 import org.mesohub.input.feed.follow.FeedTarget;
+import org.mesohub.observation.notice.PutCode;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.PutToken;
@@ -52,8 +54,7 @@ final class FollowDestination implements FeedTarget {
   @Override
   public Outcome put(Upload upload) throws IOException {
     PutHeader header =
-        options
-            .header(upload.source())
+        header(upload)
             .setContextBytes(upload.contextBytes())
             .setToken(PutToken.newBuilder().setClient(tokenClient).setSequence(++sequence))
             .build();
@@ -65,7 +66,7 @@ final class FollowDestination implements FeedTarget {
         return new Outcome(Status.UNREADABLE, FeedReport.unreadable(upload.label(), done));
       }
       report.print(upload.label(), done);
-      return Outcome.STORED;
+      return Outcome.stored(encoding(done));
     } catch (CallException e) {
       if (e.isCallerRefused()) {
         throw e;
@@ -86,6 +87,22 @@ final class FollowDestination implements FeedTarget {
     }
   }
 
+  /** An encoding that the sender states goes before that of the file's earlier lines. */
+  private PutHeader.Builder header(Upload upload) {
+    PutHeader.Builder header = options.header(upload.source());
+    boolean isStated =
+        !header.getEncoding().isEmpty() || ColumnMapping.statesEncoding(header.getMapping());
+    return isStated ? header : header.setEncoding(upload.encoding());
+  }
+
+  private static String encoding(PutResponse done) {
+    return done.getTypedNoticesList().stream()
+        .filter(notice -> notice.getCode().equals(PutCode.ENCODING_USED.id()))
+        .map(notice -> notice.getArguments(0).getText())
+        .findFirst()
+        .orElse("");
+  }
+
   private static String remedy(Upload upload) {
     return "restart watch with a --mapping, and put the whole file with it and --source '%s' --replace"
         .formatted(upload.source());
@@ -98,7 +115,7 @@ final class FollowDestination implements FeedTarget {
 
   /** Warns if the store lacks rows of a put that has no receipt. They may have been deleted. */
   void verify(Upload upload) {
-    PutHeader header = options.header(upload.source()).setDryRun(true).build();
+    PutHeader header = header(upload).setDryRun(true).build();
     String problem;
     try (InputStream in = upload.content().open()) {
       long missing = new PutUpload(client, sent -> {}).send(header, in).getStored();

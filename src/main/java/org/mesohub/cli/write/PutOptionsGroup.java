@@ -61,6 +61,12 @@ final class PutOptionsGroup {
   String decimal = "";
 
   @Option(
+      names = "--encoding",
+      paramLabel = "NAME",
+      description = "Character encoding of a text, such as windows-1250 (default: detected).")
+  String encoding = "";
+
+  @Option(
       names = "--table-interval",
       paramLabel = "DURATION",
       description =
@@ -168,6 +174,7 @@ final class PutOptionsGroup {
             .setStation(station)
             .setTimeFormat(timeFormat)
             .setDecimal(decimal)
+            .setEncoding(encoding)
             .setIntervalS(intervalSeconds())
             .setAboutUs(
                 date == null

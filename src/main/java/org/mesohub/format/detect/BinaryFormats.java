@@ -8,7 +8,7 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.binary.container.CompressedReader;
 import org.mesohub.format.binary.container.Compression;
 import org.mesohub.format.binary.container.Layer;
-import org.mesohub.format.binary.container.TarReader;
+import org.mesohub.format.binary.container.TarFiles;
 import org.mesohub.format.binary.container.WeewxDatabaseReader;
 import org.mesohub.format.binary.container.ZipReader;
 import org.mesohub.format.binary.netcdf.NetcdfDetector;
@@ -25,7 +25,7 @@ import org.mesohub.format.source.madis.NetcdfReader;
  */
 final class BinaryFormats {
   /** Bytes that decide. */
-  static final int HEAD_BYTES = TarReader.BLOCK_BYTES;
+  static final int HEAD_BYTES = TarFiles.BLOCK_BYTES;
 
   private static final Pattern ZIP =
       Pattern.compile("PK(\\x03\\x04|\\x05\\x06|\\x07\\x08|00PK\\x03)");
@@ -52,16 +52,16 @@ final class BinaryFormats {
   /**
    * The reader for an input that is not text; null if it may be text.
    *
-   * @param len {@link #HEAD_BYTES}, unless the input is shorter
+   * @param b {@link #HEAD_BYTES}, unless the input is shorter
    * @throws FormatException for a known format that is not supported
    */
-  static @Nullable FormatReader reader(byte[] b, int len, Layer layer) {
-    if (len == HEAD_BYTES && TarReader.isHeader(b)) {
-      return new TarReader(layer);
+  static @Nullable FormatReader reader(byte[] b, Layer layer) {
+    if (b.length == HEAD_BYTES && TarFiles.isHeader(b)) {
+      return new TarFiles(layer);
     }
-    String head = new String(b, 0, len, StandardCharsets.ISO_8859_1);
+    String head = new String(b, StandardCharsets.ISO_8859_1);
     if (head.startsWith("\u001f\u008b")) {
-      return new GzipReader(layer);
+      return new CompressedReader(layer, Compression.GZIP);
     }
     if (begins(head, ZIP)) {
       return new ZipReader(layer, archive -> Workbook.read(archive, layer));

@@ -11,18 +11,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.read.LineReader;
+import org.mesohub.format.table.CellRow;
+import org.mesohub.format.table.DelimitedReader;
 import org.mesohub.format.table.layout.TableLayouts;
-import org.mesohub.format.text.LineDecoder;
-import org.mesohub.format.text.LineSplitter;
 
 /**
  * Rewrites the NOAA-style monthly summaries of weewx, WeatherLink and Cumulus, line for line, as a
  * plain table with whole dates and clear headings.
  */
-final class ClimateSummaryReader implements FormatReader, LineSplitter.Lines {
+final class ClimateSummaryReader extends LineReader {
   private static final int HEAD_BYTES = 2_048;
   private static final String TITLE = "CLIMATOLOGICAL SUMMARY FOR ";
   private static final Pattern MONTH =
@@ -33,9 +33,8 @@ final class ClimateSummaryReader implements FormatReader, LineSplitter.Lines {
       Pattern.compile("DAY\\h+TEMP\\h+HIGH\\h+TIME\\h+LOW\\h+TIME\\h");
   private static final Pattern WORD = Pattern.compile("\\S+");
 
-  private final FormatReader table;
-  private final LineSplitter lines = new LineSplitter(this);
-  private final LineDecoder decoder = new LineDecoder(null);
+  private final DelimitedReader table;
+  private final CellRow row = new CellRow();
   private String month = "";
   private String units = "";
   private List<String> above = List.of("", "");
@@ -45,15 +44,15 @@ final class ClimateSummaryReader implements FormatReader, LineSplitter.Lines {
 
   private boolean hasDays;
 
-  private ClimateSummaryReader(FormatReader table) {
+  private ClimateSummaryReader(DelimitedReader table, RowSink sink) {
+    super(sink);
     this.table = table;
   }
 
   /** Null for any other text; throws for a yearly summary without a mapping. */
-  static @Nullable FormatReader of(
-      byte[] b, int from, int to, ReaderOptions options, RowSink sink) {
+  static @Nullable LineReader of(byte[] b, ReaderOptions options, RowSink sink) {
     String head =
-        new String(b, from, Math.min(to - from, HEAD_BYTES), StandardCharsets.UTF_8)
+        new String(b, 0, Math.min(b.length, HEAD_BYTES), StandardCharsets.UTF_8)
             .replace('\u00A0', ' ')
             .toUpperCase(Locale.ROOT);
     if (!head.contains("CLIMATOLOGICAL SUMMARY") || !head.contains("-----")) {
@@ -68,7 +67,7 @@ final class ClimateSummaryReader implements FormatReader, LineSplitter.Lines {
             TableLayouts.reader(
                 options,
                 sink,
-                first -> new FormatException("the monthly summary has no day with values")))
+                first -> new FormatException("the monthly summary has no day with values")), sink)
         : null;
   }
 
@@ -78,26 +77,16 @@ final class ClimateSummaryReader implements FormatReader, LineSplitter.Lines {
   }
 
   @Override
-  public void feed(byte[] buf, int off, int len) {
-    lines.feed(buf, off, len);
-  }
-
-  @Override
   public void finish() {
-    lines.finish();
     table.finish();
   }
 
   @Override
   public void line(byte[] b, int off, int len, long line) {
-    byte[] decoded = decoder.decode(b, off, len);
-    String text =
-        decoded == null
-            ? new String(b, off, len, StandardCharsets.UTF_8)
-            : new String(decoded, StandardCharsets.UTF_8);
-    text = text.replace('\u00A0', ' ');
-    byte[] row = (rewritten(text, line) + "\n").getBytes(StandardCharsets.UTF_8);
-    table.feed(row, 0, row.length);
+    String text = new String(b, off, len, StandardCharsets.UTF_8).replace('\u00A0', ' ');
+    row.clear();
+    rewritten(text, line).forEach(row::text);
+    table.cells(row, line);
     above = text.isBlank() ? above : List.of(above.get(1), text);
   }
 
@@ -106,7 +95,7 @@ final class ClimateSummaryReader implements FormatReader, LineSplitter.Lines {
     throw fault(line, "is too long");
   }
 
-  private String rewritten(String text, long line) {
+  private List<String> rewritten(String text, long line) {
     String upper = text.toUpperCase(Locale.ROOT).strip();
     if (upper.contains(TITLE)) {
       Matcher title = MONTH.matcher(upper);
@@ -120,7 +109,7 @@ final class ClimateSummaryReader implements FormatReader, LineSplitter.Lines {
       hasDays = false;
       headings.clear();
       WORD.matcher(text).results().forEach(word -> headings.add(heading(word)));
-      return joined(headings);
+      return kept(headings);
     } else if (headings.isEmpty()) {
       units = upper.startsWith("TEMPERATURE") ? text : units;
     } else if (upper.startsWith("-----")) {
@@ -132,20 +121,20 @@ final class ClimateSummaryReader implements FormatReader, LineSplitter.Lines {
       hasDays = true;
       return day(upper, line);
     }
-    return "";
+    return List.of();
   }
 
-  private String day(String text, long line) {
+  private List<String> day(String text, long line) {
     String[] cells = text.replaceAll("(?<=:\\d\\d)\\h?[AP]M?\\b", "").split("\\h+", -1);
     if (cells.length == 1) {
-      return "";
+      return List.of();
     }
     // Between blanks an empty cell is invisible, so a short row may be shifted.
     if (cells.length != headings.size()) {
       throw fault(line, "has %d cells under %d headings".formatted(cells.length, headings.size()));
     }
     cells[0] = month + (cells[0].length() == 1 ? "-0" : "-") + cells[0];
-    return joined(List.of(cells));
+    return kept(List.of(cells));
   }
 
   private String heading(MatchResult word) {
@@ -178,11 +167,11 @@ final class ClimateSummaryReader implements FormatReader, LineSplitter.Lines {
     return unit.find() ? " " + unit.group(1) : "";
   }
 
-  private String joined(List<String> cells) {
+  private List<String> kept(List<String> cells) {
     return IntStream.range(0, cells.size())
         .filter(i -> !headings.get(i).isEmpty())
         .mapToObj(cells::get)
-        .collect(Collectors.joining("\t"));
+        .toList();
   }
 
   private static FormatException fault(long line, String fault) {

@@ -1,6 +1,7 @@
 package org.mesohub.format.detect;
 
-import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.StationRecord;
 import org.mesohub.format.read.ForwardingSink;
+import org.mesohub.format.text.ArrayInput;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -48,7 +50,6 @@ public final class ContextSkipper implements FormatReader {
   private final ReaderOptions options;
   private final RowSink sink;
   private final BiFunction<ReaderOptions, RowSink, FormatReader> open;
-  private final FormatReader reader;
   private final long contextBytes;
 
   /** Fingerprints of the context's rows that are still to come, in input order. */
@@ -59,9 +60,6 @@ public final class ContextSkipper implements FormatReader {
   private long contextLines;
   private long remembered;
 
-  /** Null once the context is complete. */
-  private @Nullable ByteArrayOutputStream context = new ByteArrayOutputStream();
-
   /**
    * @param open makes a reader that ignores the context setting
    */
@@ -71,50 +69,22 @@ public final class ContextSkipper implements FormatReader {
     this.sink = sink;
     this.open = open;
     this.contextBytes = options.hints().settings().contextBytes();
-    this.reader = open.apply(options, new Filter(sink));
   }
 
   @Override
-  public void close() {
-    reader.close();
-  }
-
-  @Override
-  public String format() {
-    return reader.format();
-  }
-
-  @Override
-  public void feed(byte[] buf, int off, int len) {
-    ByteArrayOutputStream held = context;
-    if (held == null) {
-      reader.feed(buf, off, len);
-      return;
-    }
+  public String read(InputStream in) throws IOException {
     if (contextBytes > CONTEXT_BYTES_MAX) {
       throw tooLarge(CONTEXT_BYTES_MAX + " bytes");
     }
-    int step = (int) Math.min(len, contextBytes - held.size());
-    held.write(buf, off, step);
-    if (held.size() == contextBytes) {
-      context = null;
-      byte[] bytes = held.toByteArray();
-      readAlone(bytes);
-      reader.feed(bytes, 0, bytes.length);
-      reader.feed(buf, off + step, len - step);
-    }
-  }
-
-  @Override
-  public void finish() {
-    ByteArrayOutputStream held = context;
-    if (held != null) {
+    byte[] context = in.readNBytes((int) contextBytes);
+    if (context.length < contextBytes) {
       throw new FormatException(
           "context_bytes is %d, but the input has only %d bytes; send the context and the new lines"
-              .formatted(contextBytes, held.size()),
-          held.size());
+              .formatted(contextBytes, context.length),
+          context.length);
     }
-    reader.finish();
+    readAlone(context);
+    return open.apply(options, new Filter(sink)).read(ArrayInput.rewound(context, in));
   }
 
   private static FormatException tooLarge(String limit) {
@@ -128,8 +98,7 @@ public final class ContextSkipper implements FormatReader {
     FormatReader first =
         open.apply(options.withDefaultNetwork(options.defaultNetwork()), new Recorder());
     try {
-      first.feed(bytes, 0, bytes.length);
-      first.finish();
+      first.read(bytes);
     } catch (FormatException e) {
       // A context may be unreadable alone, such as half a header. The whole input decides.
       if (remembered > CONTEXT_ROWS_MAX) {

@@ -1,24 +1,23 @@
 package org.mesohub.format.detect;
 
-import org.jspecify.annotations.Nullable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.binary.container.Layer;
+import org.mesohub.format.text.ArrayInput;
 
 /**
- * A reader that detects the format: buffers the first bytes until they identify a container or a
- * binary format, and passes anything else to {@link TextDetector}. The content of a container goes
- * to another instance. After a failure it has released its resources.
+ * A reader that detects the format: the first bytes identify a container or a binary format, and
+ * anything else goes to {@link TextDetector}. The content of a container goes to another instance.
  */
 public final class DetectingReader implements FormatReader {
   private final Layer layer;
-  private final byte[] held = new byte[BinaryFormats.HEAD_BYTES];
-  private int heldLen;
-  private @Nullable FormatReader reader;
 
   public DetectingReader(ReaderOptions options, RowSink sink) {
-    this(Layer.outermost(options, sink, DetectingReader::new, TextDetector::new));
+    this(Layer.outermost(options, sink, DetectingReader::new, TextDetector::ofLines));
   }
 
   private DetectingReader(Layer layer) {
@@ -26,50 +25,13 @@ public final class DetectingReader implements FormatReader {
   }
 
   @Override
-  public String format() {
-    return reader == null ? "" : reader.format();
-  }
-
-  @Override
-  public void feed(byte[] buf, int off, int len) {
-    int step = reader == null ? Math.min(len, held.length - heldLen) : 0;
-    System.arraycopy(buf, off, held, heldLen, step);
-    heldLen += step;
-    if (heldLen < held.length) {
-      return;
-    }
-    try {
-      reader().feed(buf, off + step, len - step);
-    } catch (RuntimeException e) {
-      close();
-      throw e;
-    }
-  }
-
-  @Override
-  public void finish() {
-    try {
-      reader().finish();
-    } finally {
-      close();
-    }
-  }
-
-  @Override
-  public void close() {
-    if (reader != null) {
-      reader.close();
-    }
-  }
-
-  private FormatReader reader() {
-    FormatReader known = reader;
-    if (known == null) {
-      FormatReader binary = BinaryFormats.reader(held, heldLen, layer);
-      known = binary == null ? new TextDetector(layer.options(), layer.sink()) : binary;
-      reader = known;
-      known.feed(held, 0, heldLen);
-    }
-    return known;
+  public String read(InputStream in) throws IOException {
+    byte[] head = in.readNBytes(BinaryFormats.HEAD_BYTES);
+    FormatReader binary = BinaryFormats.reader(head, layer);
+    FormatReader reader = binary == null ? new TextDetector(layer.options(), layer.sink()) : binary;
+    String format = reader.read(ArrayInput.rewound(head, in));
+    // A container verifies its checksum at the end, which the reader may not have needed.
+    in.transferTo(OutputStream.nullOutputStream());
+    return format;
   }
 }

@@ -8,6 +8,7 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.read.LineReader;
 import org.mesohub.format.read.LongValues;
 import org.mesohub.format.records.JsonReaders;
 import org.mesohub.format.source.influx.LineProtocolReader;
@@ -50,37 +51,57 @@ final class FormatDetector {
   private FormatDetector() {}
 
   /** The reader for a text that begins with these bytes; throws for what is no text. */
-  static FormatReader reader(byte[] b, int from, int to, ReaderOptions options, RowSink sink) {
-    List<String> lines =
-        new String(b, from, to - from, StandardCharsets.UTF_8)
-            .lines()
-            .filter(line -> !line.isBlank())
-            .limit(LINES_MAX)
-            .map(String::stripTrailing)
-            .toList();
-    if (options.profiles().selected().equals(LineProtocolReader.FORMAT)
-        || LineProtocolReader.recognizes(lines)) {
+  static FormatReader reader(byte[] head, ReaderOptions options, RowSink sink) {
+    List<String> lines = lines(head);
+    FormatReader json =
+        isLineProtocol(lines, options) || !isText(lines)
+            ? null
+            : JsonReaders.reader(head, 0, head.length, options, sink);
+    return json == null ? ofLines(lines, options, sink) : json;
+  }
+
+  /** The same for a text that cannot be JSON. */
+  static LineReader ofLines(byte[] head, ReaderOptions options, RowSink sink) {
+    return ofLines(lines(head), options, sink);
+  }
+
+  private static List<String> lines(byte[] head) {
+    return new String(head, StandardCharsets.UTF_8)
+        .lines()
+        .filter(line -> !line.isBlank())
+        .limit(LINES_MAX)
+        .map(String::stripTrailing)
+        .toList();
+  }
+
+  private static boolean isLineProtocol(List<String> lines, ReaderOptions options) {
+    return options.profiles().selected().equals(LineProtocolReader.FORMAT)
+        || LineProtocolReader.recognizes(lines);
+  }
+
+  private static boolean isText(List<String> lines) {
+    return !lines.isEmpty() && lines.get(0).indexOf(0) < 0;
+  }
+
+  private static LineReader ofLines(List<String> lines, ReaderOptions options, RowSink sink) {
+    if (isLineProtocol(lines, options)) {
       return new LineProtocolReader(options, sink);
     }
-    if (lines.isEmpty()) {
-      throw new FormatException(PutCode.FORMAT_UNKNOWN.of("input holds only blank lines"));
-    }
-    if (lines.get(0).indexOf(0) >= 0) {
+    if (!isText(lines)) {
       throw new FormatException(
-          PutCode.FORMAT_UNKNOWN.of("input is binary data, its first line holds a zero byte"));
-    }
-    FormatReader json = JsonReaders.reader(b, from, to, options, sink);
-    if (json != null) {
-      return json;
+          PutCode.FORMAT_UNKNOWN.of(
+              lines.isEmpty()
+                  ? "input holds only blank lines"
+                  : "input is binary data, its first line holds a zero byte (for UTF-16 without a byte order mark, state the encoding UTF-16LE or UTF-16BE)"));
     }
     if (NccsvReader.begins(lines.get(0))) {
       return new NccsvReader(lines.get(0), options, sink);
     }
-    FormatReader own = options.hints().mapping().isEmpty() ? ownReader(lines, options, sink) : null;
+    LineReader own = options.hints().mapping().isEmpty() ? ownReader(lines, options, sink) : null;
     return own == null ? TableLayouts.reader(options, sink, FormatDetector::unknown) : own;
   }
 
-  private static @Nullable FormatReader ownReader(
+  private static @Nullable LineReader ownReader(
       List<String> lines, ReaderOptions options, RowSink sink) {
     String first = lines.get(0);
     if (MesoWestDatReader.begins(first)) {

@@ -1,5 +1,7 @@
 package org.mesohub.format.detect;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.EnumSet;
@@ -50,6 +52,7 @@ public final class OptionCheck implements FormatReader {
             case TIME_FORMAT -> !settings.timeFormat().isEmpty();
             case DECIMAL -> !settings.decimal().isEmpty();
             case INTERVAL -> settings.intervalSeconds() != 0;
+            case ENCODING -> settings.encoding() != null;
             case SHEET -> !settings.sheets().isEmpty();
           };
       if (isGiven) {
@@ -60,13 +63,8 @@ public final class OptionCheck implements FormatReader {
   }
 
   @Override
-  public void feed(byte[] buf, int off, int len) {
-    reader.feed(buf, off, len);
-  }
-
-  @Override
-  public void finish() {
-    reader.finish();
+  public String read(InputStream in) throws IOException {
+    String format = reader.read(in);
     // No format defines another zone than UTC, and readers refuse UTC for times in another zone.
     ZoneId zone = options.hints().zone();
     if (zone != null && zone.normalized().equals(ZoneOffset.UTC)) {
@@ -80,24 +78,15 @@ public final class OptionCheck implements FormatReader {
           unused.stream()
                   .map(option ->
                       "%s does not apply to this %s input, because %s"
-                          .formatted(option.flag(), format(), option.whyUnused()))
+                          .formatted(option.flag(), format, option.whyUnused()))
                   .collect(Collectors.joining("; "))
               + "; nothing was stored: put it without "
               + unused.stream().map(ReadOption::flag).collect(Collectors.joining(" and ")),
           PutCode.OPTION_UNUSED
-              .of(first.parameter(), format(), first.whyUnused())
+              .of(first.parameter(), format, first.whyUnused())
               .at(first.parameter()));
     }
-  }
-
-  @Override
-  public void close() {
-    reader.close();
-  }
-
-  @Override
-  public String format() {
-    return reader.format();
+    return format;
   }
 
   private final class Observer extends ForwardingSink {

@@ -1,150 +1,152 @@
 package org.mesohub.format.detect;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.util.Arrays;
+import java.util.HashMap;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
+import org.mesohub.format.ReadOption;
 import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.Recall;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.TableSensors;
 import org.mesohub.format.profile.Profile;
+import org.mesohub.format.read.ForwardingSink;
+import org.mesohub.format.read.LineReader;
 import org.mesohub.format.records.IsdRecordReader;
 import org.mesohub.format.table.layout.TableLayouts;
+import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.text.ArrayInput;
 import org.mesohub.format.text.LineSplitter;
+import org.mesohub.format.text.Utf8Input;
 import org.mesohub.observation.notice.PutCode;
 
 /**
- * The reader of any text: buffers its beginning, removes what differs between systems (byte order
- * mark, UTF-16, CR line ends), and delegates to a {@link Profile} or to the reader that {@link
- * FormatDetector} chooses.
+ * The reader of any text: removes what differs between systems (encoding, byte order mark, CR line
+ * ends), and delegates to a {@link Profile} or to the reader that {@link FormatDetector} chooses.
  */
-public final class TextDetector implements FormatReader {
+final class TextDetector implements FormatReader {
   private static final int HEAD_BYTES = LineSplitter.LINE_BYTES_MAX + 8;
-  private static final byte[] UTF8_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
-
-  /** Leading characters by which UTF-16 without a mark is recognized. */
-  private static final int UTF16_CHARS = 8;
 
   private final ReaderOptions options;
   private final RowSink sink;
-  private final boolean isTranscoded;
-  private byte[] head = new byte[1024];
-  private int headLen;
-  private @Nullable FormatReader reader;
 
-  public TextDetector(ReaderOptions options, RowSink sink) {
-    this(options, sink, false);
-  }
-
-  private TextDetector(ReaderOptions options, RowSink sink, boolean isTranscoded) {
+  TextDetector(ReaderOptions options, RowSink sink) {
     this.options = options;
     this.sink = sink;
-    this.isTranscoded = isTranscoded;
+  }
+
+  /** The reader of lines that are UTF-8, and begin with a head. */
+  static LineReader ofLines(byte[] head, ReaderOptions options, RowSink sink) {
+    LineReader known = ofProducer(head, options, sink);
+    return known == null ? FormatDetector.ofLines(head, options, sink) : known;
   }
 
   @Override
-  public String format() {
-    return reader == null ? "" : reader.format();
-  }
-
-  @Override
-  public void feed(byte[] buf, int off, int len) {
-    int step = reader == null ? Math.min(len, HEAD_BYTES - headLen) : 0;
-    if (reader == null) {
-      if (headLen + step > head.length) {
-        head = Arrays.copyOf(head, Math.max(headLen + step, 2 * head.length));
-      }
-      System.arraycopy(buf, off, head, headLen, step);
-      headLen += step;
-    }
-    if (reader != null || headLen == HEAD_BYTES) {
-      reader().feed(buf, off + step, len - step);
-    }
-  }
-
-  @Override
-  public void finish() {
-    reader().finish();
-  }
-
-  private FormatReader reader() {
-    FormatReader known = reader;
-    if (known != null) {
-      return known;
-    }
-    if (headLen == 0) {
+  public String read(InputStream in) throws IOException {
+    var text = new Utf8Input(in, statedEncoding(), this::knownEncoding);
+    byte[] marked = text.readNBytes(HEAD_BYTES);
+    if (marked.length == 0) {
       throw new FormatException(PutCode.FORMAT_UNKNOWN.of("input is empty"));
     }
-    int from = 0;
-    // A script that saves a download with a mark may add it to the download's own.
-    while (hasMarkAt(from)) {
-      from += UTF8_MARK.length;
+    byte[] head =
+        Arrays.copyOfRange(marked, LineSplitter.afterMark(marked, 0, marked.length), marked.length);
+    InputStream rest = text;
+    if (hasCrLineEnds(head)) {
+      replaceCr(head, 0, head.length);
+      rest = withLineFeeds(text);
     }
-    boolean littleEndian = isUtf16(1);
-    if (littleEndian || isUtf16(0)) {
-      known = new Utf16Reader(littleEndian, new TextDetector(options, sink, true));
-    } else if (hasCrLineEnds()) {
-      known = new CrLineEndingReader(new TextDetector(options, sink, true));
-    } else {
-      known = ofContent(from);
+    RowSink rows = recording(text);
+    FormatReader known = ofProducer(head, options, rows);
+    FormatReader reader = known == null ? FormatDetector.reader(head, options, rows) : known;
+    try {
+      return reader.read(ArrayInput.rewound(head, rest));
+    } finally {
+      Charset used = text.encoding();
+      if (used != null) {
+        sink.note(PutCode.ENCODING_USED.of(used.name()));
+      }
     }
-    reader = known;
-    known.feed(head, from, headLen - from);
-    head = new byte[0];
-    return known;
   }
 
-  private FormatReader ofContent(int from) {
+  /** Has the encoding recorded with each table, so that later files of it are read alike. */
+  private RowSink recording(Utf8Input text) {
+    return new ForwardingSink(sink) {
+      @Override
+      public void sensors(TableSensors table) {
+        var settings = new HashMap<>(table.settings());
+        Charset used = text.encoding();
+        // The encodings of Unicode are recognized in each file.
+        if (used != null && !used.name().startsWith("UTF-")) {
+          settings.put(Recall.ENCODING, used.name());
+        }
+        super.sensors(new TableSensors(table.table(), table.sensors(), settings, table.recalled()));
+      }
+    };
+  }
+
+  private @Nullable Charset statedEncoding() {
+    sink.applied(ReadOption.ENCODING);
+    Charset option = options.hints().settings().encoding();
+    return option == null ? ColumnMapping.encodingOf(options.hints().mapping()) : option;
+  }
+
+  private @Nullable Charset knownEncoding(byte[] head) {
+    Charset ofProfile = options.profiles().encoding(head);
+    return ofProfile == null
+        ? options.answers().records().encoding(options.defaultNetwork(), head)
+        : ofProfile;
+  }
+
+  private static @Nullable LineReader ofProducer(byte[] head, ReaderOptions options, RowSink sink) {
     if (options.hints().mapping().isEmpty()) {
-      Profile profile = options.profiles().find(head, from, headLen);
+      Profile profile = options.profiles().find(head);
       if (profile != null) {
         return TableLayouts.reader(profile, options, sink);
       }
-      if (IsdRecordReader.begins(head, from, headLen)) {
+      if (IsdRecordReader.begins(head)) {
         return new IsdRecordReader(options, sink);
       }
     } else {
-      FormatReader corrected =
-          TableLayouts.corrected(() -> options.profiles().find(head, from, headLen), options, sink);
+      LineReader corrected =
+          TableLayouts.corrected(() -> options.profiles().find(head), options, sink);
       if (corrected != null) {
         return corrected;
       }
     }
-    FormatReader summary = ClimateSummaryReader.of(head, from, headLen, options, sink);
-    return summary == null ? FormatDetector.reader(head, from, headLen, options, sink) : summary;
-  }
-
-  private boolean hasMarkAt(int at) {
-    int end = at + UTF8_MARK.length;
-    return end <= headLen && Arrays.equals(head, at, end, UTF8_MARK, 0, UTF8_MARK.length);
-  }
-
-  /**
-   * @param high the position of the high byte in a character
-   */
-  private boolean isUtf16(int high) {
-    if (isTranscoded || headLen < 2) {
-      return false;
-    }
-    if (head[high] == (byte) 0xFE && head[1 - high] == (byte) 0xFF) {
-      return true;
-    }
-    for (int i = 0; i < 2 * UTF16_CHARS; i += 2) {
-      if (i + 1 >= headLen || head[i + high] != 0 || head[i + 1 - high] < '\t') {
-        return false;
-      }
-    }
-    return true;
+    return ClimateSummaryReader.of(head, options, sink);
   }
 
   /** Whether the first line ends in CR and none in CRLF: any LF is then inside a quoted cell. */
-  private boolean hasCrLineEnds() {
+  private static boolean hasCrLineEnds(byte[] head) {
     boolean sawCr = false;
-    for (int i = 0; i + 1 < headLen; i++) {
+    for (int i = 0; i + 1 < head.length; i++) {
       if (head[i] == 0 || (head[i] == '\n' && (!sawCr || head[i - 1] == '\r'))) {
         return false;
       }
       sawCr |= head[i] == '\r' && head[i + 1] != '\r' && head[i + 1] != '\n';
     }
     return sawCr;
+  }
+
+  /** Converts CR line ends, as old Macintosh programs write them. */
+  private static InputStream withLineFeeds(InputStream text) {
+    return new ArrayInput() {
+      @Override
+      protected int readSome(byte[] into, int off, int len) throws IOException {
+        int count = text.read(into, off, len);
+        replaceCr(into, off, off + count);
+        return count;
+      }
+    };
+  }
+
+  private static void replaceCr(byte[] b, int from, int to) {
+    for (int i = from; i < to; i++) {
+      b[i] = b[i] == '\r' ? (byte) '\n' : b[i];
+    }
   }
 }

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.text.LineDecoder;
 
 /**
  * Iterates over the tokens of a JSON value that {@link JsonParts} has parsed. Values stay in their
@@ -93,14 +92,6 @@ public final class JsonCursor {
     int from = start();
     skip();
     return text(bytes, from, at);
-  }
-
-  /** {@link #text()} of input that may be in another encoding than UTF-8. */
-  public String text(LineDecoder decoder) {
-    int from = start();
-    skip();
-    byte[] decoded = decoder.decode(bytes, from, at - from);
-    return decoded == null ? text(bytes, from, at) : text(decoded, 0, decoded.length);
   }
 
   private static String text(byte[] b, int from, int to) {

@@ -9,10 +9,12 @@ import com.fasterxml.jackson.core.async.ByteArrayFeeder;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.BitSet;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.text.ArrayInput;
 import org.mesohub.format.text.FieldText;
 
 /**
@@ -22,7 +24,7 @@ import org.mesohub.format.text.FieldText;
  *
  * <p>Jackson checks the structure and finds the tokens. The content of scalars is masked from it
  * and read from the original bytes, because Jackson cannot continue after an error: a value such as
- * {@code None} or {@code 1.2.3}, or a name in Latin-1, must cost at most its row, not the file.
+ * {@code None} or {@code 1.2.3} must cost at most its row, not the file.
  */
 public final class JsonParts {
   static final int PART_BYTES_MAX = 32 << 20;
@@ -113,6 +115,14 @@ public final class JsonParts {
       this.parser = JSON.createNonBlockingByteArrayParser();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Takes the rest of a stream. */
+  public void read(InputStream in) throws IOException {
+    var piece = new byte[ArrayInput.PIECE_BYTES];
+    for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
+      feed(piece, 0, count);
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -183,26 +184,15 @@ public final class Profiles {
                 : rules.skipsMember(name));
   }
 
-  /** The profile of a text that begins with these bytes; null for none. */
-  public @Nullable Profile find(byte[] b, int from, int to) {
-    if (!selected.isEmpty() && isJson(b, from, to)) {
+  /** The profile of a text of UTF-8 that begins with these bytes; null for none. */
+  public @Nullable Profile find(byte[] head) {
+    if (!selected.isEmpty() && isJson(head)) {
       return null; // the JSON reader applies the selected profile to its records
     }
     List<Profile> candidates = candidates();
-    Map<Charset, List<String>> lines = new HashMap<>();
-    Map<Charset, Set<String>> failed = new HashMap<>();
-    for (Profile profile : candidates) {
-      Charset encoding =
-          Objects.requireNonNullElse(
-              profile.mapping().settings().encoding(), StandardCharsets.UTF_8);
-      if (profile.recognizes(
-          lines.computeIfAbsent(encoding, in -> firstLines(b, from, to, in)),
-          failed.computeIfAbsent(encoding, any -> new HashSet<>()))) {
-        return profile;
-      }
-    }
-    if (selected.isEmpty() || candidates.isEmpty()) {
-      return null;
+    Profile found = recognized(candidates, head, profile -> StandardCharsets.UTF_8);
+    if (found != null || selected.isEmpty() || candidates.isEmpty()) {
+      return found;
     }
     // Variants differ in the meaning of their columns, so none is a safe default.
     if (candidates.size() > 1) {
@@ -211,20 +201,46 @@ public final class Profiles {
     return candidates.get(0);
   }
 
-  private static boolean isJson(byte[] b, int from, int to) {
-    int length = Math.min(to - from, LINE_BYTES_MAX);
-    return JSON.matcher(new String(b, from, length, StandardCharsets.ISO_8859_1)).lookingAt();
+  /** The encoding of the profile of a text that begins with these bytes; null for none. */
+  public @Nullable Charset encoding(byte[] head) {
+    Function<Profile, @Nullable Charset> stated = one -> one.mapping().settings().encoding();
+    List<Profile> stating = candidates().stream().filter(one -> stated.apply(one) != null).toList();
+    Profile found =
+        selected.isEmpty() || stating.isEmpty()
+            ? recognized(stating, head, one -> Objects.requireNonNull(stated.apply(one)))
+            : stating.get(0);
+    return found == null ? null : stated.apply(found);
   }
 
-  private static List<String> firstLines(byte[] b, int from, int to, Charset encoding) {
+  private static @Nullable Profile recognized(
+      List<Profile> candidates, byte[] head, Function<Profile, Charset> encodings) {
+    Map<Charset, List<String>> lines = new HashMap<>();
+    Map<Charset, Set<String>> failed = new HashMap<>();
+    for (Profile profile : candidates) {
+      Charset encoding = encodings.apply(profile);
+      if (profile.recognizes(
+          lines.computeIfAbsent(encoding, in -> firstLines(head, in)),
+          failed.computeIfAbsent(encoding, any -> new HashSet<>()))) {
+        return profile;
+      }
+    }
+    return null;
+  }
+
+  private static boolean isJson(byte[] head) {
+    int length = Math.min(head.length, LINE_BYTES_MAX);
+    return JSON.matcher(new String(head, 0, length, StandardCharsets.ISO_8859_1)).lookingAt();
+  }
+
+  private static List<String> firstLines(byte[] b, Charset encoding) {
     List<String> lines = new ArrayList<>();
     int rows = 0;
     int run = 0;
-    for (int at = from; at < to && lines.size() < LINES_MAX && rows < ROWS_MAX; ) {
+    for (int at = 0; at < b.length && lines.size() < LINES_MAX && rows < ROWS_MAX; ) {
       int end = at;
       int digits = 0;
       int letters = 0;
-      for (; end < to && b[end] != '\n'; end++) {
+      for (; end < b.length && b[end] != '\n'; end++) {
         digits += b[end] >= '0' && b[end] <= '9' ? 1 : 0;
         letters += b[end] >= 'A' ? 1 : 0;
       }

@@ -36,7 +36,6 @@ public abstract class TableReader extends LineReader {
 
   @Override
   public final void finish() {
-    splitter.finish();
     ended();
     filler.flush();
   }

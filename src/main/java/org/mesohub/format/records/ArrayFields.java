@@ -18,7 +18,6 @@ import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.format.text.FieldText;
-import org.mesohub.format.text.LineDecoder;
 
 /**
  * Makes fields of the values in a message's arrays that name themselves, or whose path a mapping
@@ -49,7 +48,7 @@ final class ArrayFields {
             var leaves = new JsonRecord(row.line);
             byte[] b = value.text().getBytes(StandardCharsets.UTF_8);
             JsonParts.sequence(
-                    (any, json) -> leaves.addLeaves(name, 1, json, new LineDecoder(null)))
+                    (any, json) -> leaves.addLeaves(name, 1, json))
                 .feed(b, 0, b.length);
             expand(name, leaves, row, isMapped, sink);
           }

@@ -10,7 +10,7 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.json.JsonCursor;
-import org.mesohub.format.table.DelimitedReader;
+import org.mesohub.format.table.TableSections;
 
 /** Reads ERDDAP's {@code .json}: a table with column names, types, units and rows. */
 final class ErddapJsonReader extends JsonPartsReader {
@@ -20,7 +20,7 @@ final class ErddapJsonReader extends JsonPartsReader {
 
   private final ReaderOptions options;
   private final Map<String, List<String>> header = new HashMap<>();
-  private @Nullable TableFeed feed;
+  private @Nullable NamedColumns feed;
   private boolean isStationList;
 
   ErddapJsonReader(ReaderOptions options, RowSink sink) {
@@ -30,7 +30,7 @@ final class ErddapJsonReader extends JsonPartsReader {
 
   @Override
   public String format() {
-    return isStationList ? DelimitedReader.STATION_LIST : "erddap-json";
+    return isStationList ? TableSections.STATION_LIST : "erddap-json";
   }
 
   @Override
@@ -39,11 +39,10 @@ final class ErddapJsonReader extends JsonPartsReader {
       throw JsonReaders.truncated();
     }
     endTable();
-    JsonReaders.noteEncoding(decoder, sink);
   }
 
   private void endTable() {
-    TableFeed last = feed;
+    NamedColumns last = feed;
     if (last == null) {
       throw new FormatException(
           "the JSON table has no rows under columnNames, as ERDDAP's has; check that it is the right file");
@@ -66,19 +65,19 @@ final class ErddapJsonReader extends JsonPartsReader {
     return bracket == '{' && (depth == 1 || (depth == 2 && name.equals(TABLE)));
   }
 
-  private TableFeed open() {
+  private NamedColumns open() {
     List<String> names = header.get("columnNames");
     if (names == null) {
       throw late("columnNames");
     }
     List<String> units = described("columnUnits", names.size());
     List<String> types = described("columnTypes", names.size());
-    List<TableFeed.Source> columns =
+    List<NamedColumns.Source> columns =
         IntStream.range(0, names.size())
             .mapToObj(i ->
-                new TableFeed.Source(names.get(i), units.get(i), types.get(i).equals("String")))
+                new NamedColumns.Source(names.get(i), units.get(i), types.get(i).equals("String")))
             .toList();
-    return new TableFeed("JSON", columns, parts.line(), options, sink);
+    return new NamedColumns("JSON", columns, parts.line(), options, sink);
   }
 
   private List<String> described(String name, int count) {

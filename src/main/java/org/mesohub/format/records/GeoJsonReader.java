@@ -9,7 +9,7 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.json.JsonCursor;
-import org.mesohub.format.table.DelimitedReader;
+import org.mesohub.format.table.TableSections;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 
@@ -41,7 +41,7 @@ final class GeoJsonReader extends JsonPartsReader {
 
   @Override
   public String format() {
-    return table.isStationList() ? DelimitedReader.STATION_LIST : "geojson";
+    return table.isStationList() ? TableSections.STATION_LIST : "geojson";
   }
 
   @Override
@@ -50,7 +50,6 @@ final class GeoJsonReader extends JsonPartsReader {
       throw JsonReaders.truncated();
     }
     table.finish();
-    JsonReaders.noteEncoding(decoder, sink);
   }
 
   @Override
@@ -105,7 +104,7 @@ final class GeoJsonReader extends JsonPartsReader {
     if (json.enter('{')) {
       for (String name = json.name(); name != null; name = json.name()) {
         switch (name) {
-          case "properties" -> row.addMembers(json, decoder);
+          case "properties" -> row.addMembers(json);
           case "geometry" -> position = position(json);
           default -> json.skip();
         }
@@ -135,7 +134,7 @@ final class GeoJsonReader extends JsonPartsReader {
     if (json.enter('{')) {
       for (String name = json.name(); name != null; name = json.name()) {
         if (name.equals("coordinates") && json.peek() == '[' && !isNested(json)) {
-          position = JsonRecord.elements(json, decoder);
+          position = JsonRecord.elements(json);
         } else {
           json.skip();
         }

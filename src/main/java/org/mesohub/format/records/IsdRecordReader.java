@@ -10,19 +10,19 @@ import org.mesohub.format.source.noaa.IsdRecord;
 
 /** Reads the fixed-width form of NOAA's Integrated Surface Database as its CSV form. */
 public final class IsdRecordReader extends LineReader {
-  private final TableFeed table;
+  private final NamedColumns table;
   private final Set<String> skipped = new TreeSet<>();
 
   public IsdRecordReader(ReaderOptions options, RowSink sink) {
     super(sink);
-    var columns = IsdRecord.NAMES.stream().map(name -> new TableFeed.Source(name, "", false));
-    this.table = new TableFeed("ISD file", columns.toList(), 1, options, sink);
+    var columns = IsdRecord.NAMES.stream().map(name -> new NamedColumns.Source(name, "", false));
+    this.table = new NamedColumns("ISD file", columns.toList(), 1, options, sink);
   }
 
   /** Whether a text that begins with these bytes has this form. */
-  public static boolean begins(byte[] b, int from, int to) {
-    int length = Math.min(to - from, IsdRecord.CONTROL_CHARS);
-    return IsdRecord.begins(new String(b, from, length, StandardCharsets.ISO_8859_1));
+  public static boolean begins(byte[] head) {
+    int length = Math.min(head.length, IsdRecord.CONTROL_CHARS);
+    return IsdRecord.begins(new String(head, 0, length, StandardCharsets.ISO_8859_1));
   }
 
   @Override
@@ -46,7 +46,6 @@ public final class IsdRecordReader extends LineReader {
 
   @Override
   public void finish() {
-    splitter.finish();
     table.finish();
     if (!skipped.isEmpty()) {
       sink.note("not stored: " + String.join(", ", skipped));

@@ -13,7 +13,6 @@ import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.records.JsonRowsReader.Shape;
 import org.mesohub.format.source.synoptic.SynopticReader;
-import org.mesohub.format.text.LineDecoder;
 
 /** Chooses the reader of a JSON input by the members of its first value. */
 public final class JsonReaders {
@@ -119,9 +118,4 @@ public final class JsonReaders {
         "the JSON has more data after its end: put each response as a separate file");
   }
 
-  static void noteEncoding(LineDecoder decoder, RowSink sink) {
-    if (decoder.fellBack()) {
-      sink.note("the text is not UTF-8, and was read as Windows-1252");
-    }
-  }
 }

@@ -8,7 +8,6 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.json.JsonCursor;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.text.FieldText;
-import org.mesohub.format.text.LineDecoder;
 import org.mesohub.observation.CellLimits;
 
 /** The values of one row of JSON, by name. Members of nested objects are named {@code a.b}. */
@@ -26,9 +25,9 @@ final class JsonRecord {
    * @param text without quotes and escapes
    */
   record Value(String text, boolean isString) {
-    static Value of(JsonCursor json, LineDecoder decoder) {
+    static Value of(JsonCursor json) {
       boolean isString = json.peek() == '"';
-      return new Value(json.text(decoder), isString);
+      return new Value(json.text(), isString);
     }
 
     boolean isNull() {
@@ -56,55 +55,55 @@ final class JsonRecord {
   }
 
   /** The elements of the array at a cursor; none if there is no array. */
-  static List<Value> elements(JsonCursor json, LineDecoder decoder) {
+  static List<Value> elements(JsonCursor json) {
     List<Value> elements = new ArrayList<>();
     if (json.enter('[')) {
       while (json.element()) {
         checkCount(elements.size());
-        elements.add(Value.of(json, decoder));
+        elements.add(Value.of(json));
       }
     }
     return elements;
   }
 
   /** Adds the members of the object at a cursor; skips anything else. */
-  void addMembers(JsonCursor json, LineDecoder decoder) {
-    addMembers("", 1, json, decoder);
+  void addMembers(JsonCursor json) {
+    addMembers("", 1, json);
   }
 
-  private void addMembers(String prefix, int depth, JsonCursor json, LineDecoder decoder) {
+  private void addMembers(String prefix, int depth, JsonCursor json) {
     if (!json.enter('{')) {
       return;
     }
     while (json.element()) {
-      String name = depth == 1 ? json.text(decoder) : prefix + json.text(decoder);
+      String name = depth == 1 ? json.text() : prefix + json.text();
       if (name.length() > NAME_CHARS_MAX) {
         throw new FormatException(
             "the JSON key %s in line %d is longer than %d characters; shorten it"
                 .formatted(FieldText.quote(name), line, NAME_CHARS_MAX));
       }
       if (json.peek() == '{' && depth < DEPTH_MAX) {
-        addMembers(name + ".", depth + 1, json, decoder);
+        addMembers(name + ".", depth + 1, json);
       } else {
-        put(name, Value.of(json, decoder));
+        put(name, Value.of(json));
       }
     }
   }
 
   /** Adds the scalars at a cursor by their paths; elements of arrays are named {@code a.0}. */
-  void addLeaves(String path, int depth, JsonCursor json, LineDecoder decoder) {
+  void addLeaves(String path, int depth, JsonCursor json) {
     char bracket = json.peek();
     if ((bracket != '[' && bracket != '{') || depth > 2 * DEPTH_MAX) {
-      put(path, Value.of(json, decoder));
+      put(path, Value.of(json));
       return;
     }
     json.enter(bracket);
     for (int i = 0; json.element(); i++) {
-      String inner = path + "." + (bracket == '[' ? String.valueOf(i) : json.text(decoder));
+      String inner = path + "." + (bracket == '[' ? String.valueOf(i) : json.text());
       if (inner.length() > NAME_CHARS_MAX || values.size() >= VALUES_MAX) {
         json.skip();
       } else {
-        addLeaves(inner, depth + 1, json, decoder);
+        addLeaves(inner, depth + 1, json);
       }
     }
   }

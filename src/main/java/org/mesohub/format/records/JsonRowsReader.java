@@ -9,7 +9,7 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.json.JsonCursor;
 import org.mesohub.format.profile.Profile;
 import org.mesohub.format.table.CellKinds;
-import org.mesohub.format.table.DelimitedReader;
+import org.mesohub.format.table.TableSections;
 import org.mesohub.format.text.FieldText;
 
 /**
@@ -94,7 +94,7 @@ final class JsonRowsReader extends JsonPartsReader {
       return selected;
     }
     if (table.isStationList()) {
-      return DelimitedReader.STATION_LIST;
+      return TableSections.STATION_LIST;
     }
     return shape == Shape.SEQUENCE ? "ndjson" : "json";
   }
@@ -111,7 +111,6 @@ final class JsonRowsReader extends JsonPartsReader {
       sent.finish();
     }
     table.finish();
-    JsonReaders.noteEncoding(decoder, sink);
   }
 
   @Override
@@ -142,7 +141,7 @@ final class JsonRowsReader extends JsonPartsReader {
     }
     var row = new JsonRecord(parts.line());
     if (json.peek() == '{') {
-      row.addMembers(json, decoder);
+      row.addMembers(json);
       if (!isResponsePart(json.at(0))) {
         read(row, json);
       }
@@ -167,7 +166,7 @@ final class JsonRowsReader extends JsonPartsReader {
   }
 
   private void array(JsonRecord row, JsonCursor json) {
-    List<JsonRecord.Value> values = JsonRecord.elements(json, decoder);
+    List<JsonRecord.Value> values = JsonRecord.elements(json);
     List<String> texts = values.stream().map(JsonRecord.Value::text).toList();
     boolean isHeading = values.stream().allMatch(JsonRecord.Value::isString);
     List<String> names = heading;

@@ -1,9 +1,9 @@
 package org.mesohub.format.records;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,8 @@ import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.heading.SensorPlaces;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.text.FieldText;
-import org.mesohub.format.text.LineDecoder;
+import org.mesohub.format.text.LineSplitter;
+import org.mesohub.format.text.Utf8Input;
 
 /** Reads one message: a single object as one record, and any other JSON like a file. */
 public final class MessageReader {
@@ -35,7 +36,6 @@ public final class MessageReader {
   private static final Pattern EPOCH = Pattern.compile("[12][0-9]{9}(?:[0-9]{3}|\\.[0-9]*)?");
   private static final Pattern UPTIME_KEY =
       Pattern.compile("(?i)(.*\\.)?(ts|time|timestamp|epoch)");
-  private static final byte[] UTF8_MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
 
   private MessageReader() {}
 
@@ -50,9 +50,9 @@ public final class MessageReader {
 
   /** Returns whether the time of arrival was used. */
   public static boolean read(
-      byte[] payload, ReaderOptions options, Set<String> matched, RowSink sink) {
-    int from =
-        payload.length > UTF8_MARK.length && payload[0] == UTF8_MARK[0] ? UTF8_MARK.length : 0;
+      byte[] message, ReaderOptions options, Set<String> matched, RowSink sink) {
+    byte[] payload = Utf8Input.of(message);
+    int from = LineSplitter.afterMark(payload, 0, payload.length);
     JsonRecord row = onlyObject(payload, from);
     Sender sender = row == null ? null : Sender.of(row, options);
     if (row == null
@@ -80,7 +80,7 @@ public final class MessageReader {
         JsonParts.sequence((String name, JsonCursor json) -> {
           if (rows.size() < 2) {
             var row = new JsonRecord(1);
-            row.addMembers(json, new LineDecoder(null));
+            row.addMembers(json);
             rows.add(row);
           }
         });
@@ -103,8 +103,7 @@ public final class MessageReader {
           "the payload %s is no JSON object; subscribe only to the topics that have whole records"
               .formatted(FieldText.quote(payload, from, payload.length)));
     }
-    reader.feed(payload, from, payload.length - from);
-    reader.finish();
+    reader.read(Arrays.copyOfRange(payload, from, payload.length));
   }
 
   private static void warnOfPlace(JsonRecord row, RowSink sink) {

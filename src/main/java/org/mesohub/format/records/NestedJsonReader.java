@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.json.JsonCursor;
@@ -31,7 +30,7 @@ final class NestedJsonReader extends JsonPartsReader {
 
   private final Outline outline;
   private final ReaderOptions options;
-  private @Nullable FormatReader flat;
+  private @Nullable JsonRowsReader flat;
   private boolean isRead;
 
   NestedJsonReader(Outline outline, ReaderOptions options, RowSink sink) {
@@ -51,7 +50,7 @@ final class NestedJsonReader extends JsonPartsReader {
       throw JsonReaders.severalDocuments();
     }
     if (flat == null) {
-      var series = new NestedSeries(json, decoder, sink);
+      var series = new NestedSeries(json, sink);
       if (!series.found.isEmpty() && !isRow(series.numbers)) {
         read(series.found);
         isRead = true;
@@ -67,8 +66,8 @@ final class NestedJsonReader extends JsonPartsReader {
                 .formatted(list(series.found.stream().map(Series::path))));
       }
     }
-    flat.feed(json.bytes, 0, json.length());
-    flat.feed(new byte[] {'\n'}, 0, 1);
+    flat.parts.feed(json.bytes, 0, json.length());
+    flat.parts.feed(new byte[] {'\n'}, 0, 1);
   }
 
   private boolean isRow(Set<String> numbers) {
@@ -113,7 +112,6 @@ final class NestedJsonReader extends JsonPartsReader {
       series.forEach(one -> one.rows().forEach(row -> table.add(withKeys(row, one))));
     }
     table.finish();
-    JsonReaders.noteEncoding(decoder, sink);
   }
 
   private static JsonRecord withKeys(JsonRecord row, Series series) {

@@ -14,7 +14,6 @@ import org.mesohub.format.records.JsonRecord.Value;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
-import org.mesohub.format.text.LineDecoder;
 
 /** Finds the series of a JSON document: records, objects keyed by time, and parallel arrays. */
 final class NestedSeries {
@@ -31,12 +30,10 @@ final class NestedSeries {
   /** The paths of the numbers outside all arrays and series. */
   final Set<String> numbers = new HashSet<>();
 
-  private final LineDecoder decoder;
   private final RowSink sink;
   private long weight;
 
-  NestedSeries(JsonCursor document, LineDecoder decoder, RowSink sink) {
-    this.decoder = decoder;
+  NestedSeries(JsonCursor document, RowSink sink) {
     this.sink = sink;
     this.weight = 3L * document.length();
     object("", document, Map.of(), new JsonRecord(0));
@@ -74,7 +71,7 @@ final class NestedSeries {
     List<JsonRecord> rows = new ArrayList<>();
     String prefix = path.isEmpty() ? "" : path + ".";
     for (json.enter('{'); json.element(); json.skip()) {
-      String name = json.text(decoder);
+      String name = json.text();
       JsonCursor member = json.at(json.start());
       reserve(MEMBER_BYTES * (1L + keys.size()) + path.length() + name.length());
       if (isTime(name) && member.peek() != '[') {
@@ -82,7 +79,7 @@ final class NestedSeries {
       } else if (member.peek() == '{' || member.peek() == '[') {
         members.put(name, member);
       } else if (isKey(name, path.endsWith("[]"))) {
-        keys.put(name, Value.of(member, decoder));
+        keys.put(name, Value.of(member));
       } else if (!path.contains("[]") && !namesTime(name) && CellKinds.isNumber(member.text())) {
         numbers.add(prefix + name);
       }
@@ -97,7 +94,7 @@ final class NestedSeries {
       var inner = new JsonRecord(0);
       JsonCursor stated = members.getOrDefault(name + "_units", members.get("units"));
       if (stated != null) {
-        inner.addMembers(copy(stated), decoder);
+        inner.addMembers(copy(stated));
         reserve(inner.weight);
       }
       object(prefix + name, copy(member), keys, inner);
@@ -142,7 +139,7 @@ final class NestedSeries {
         if (!cells.element()) {
           throw NestedJsonReader.unread("parallel arrays of different lengths", Stream.of(name));
         }
-        row.put(heading(name, namesTime(name) ? "" : units.cell(name)), Value.of(cells, decoder));
+        row.put(heading(name, namesTime(name) ? "" : units.cell(name)), Value.of(cells));
       });
       reserve(row.weight);
       rows.add(row);
@@ -157,9 +154,9 @@ final class NestedSeries {
   private JsonRecord row(int index, String time, JsonCursor json) {
     var row = new JsonRecord(index + 1L);
     if (json.peek() == '{') {
-      row.addMembers(json, decoder);
+      row.addMembers(json);
     } else {
-      row.put(VALUE, Value.of(json, decoder));
+      row.put(VALUE, Value.of(json));
     }
     if (!time.isEmpty()) {
       row.put(row.values.containsKey(TIME) ? "date" : TIME, new Value(time, true));

@@ -45,7 +45,7 @@ final class RecordTable {
   private long sampleWeight;
   private Map<String, String> units = Map.of();
   private List<String> names = List.of();
-  private @Nullable TableFeed feed;
+  private @Nullable NamedColumns feed;
   private Function<List<String>, @Nullable Profile> profile = names -> null;
   private String advice = "";
   private boolean lacksUnits;
@@ -119,14 +119,14 @@ final class RecordTable {
         units.isEmpty()
             && names.containsAll(List.of("station", "time"))
             && options.hints().mapping().isEmpty();
-    List<TableFeed.Source> sources =
+    List<NamedColumns.Source> sources =
         names.stream()
             .map(name ->
-                new TableFeed.Source(
+                new NamedColumns.Source(
                     name, units.getOrDefault(name, ""), !units.isEmpty() && isText(name)))
             .toList();
     var opened =
-        new TableFeed(
+        new NamedColumns(
             "JSON", sources, sample.get(0).line, true, profile.apply(names), options, sink);
     feed = opened;
     sample.forEach(row -> write(opened, row));
@@ -168,7 +168,7 @@ final class RecordTable {
     return known;
   }
 
-  private void write(TableFeed to, JsonRecord row) {
+  private void write(NamedColumns to, JsonRecord row) {
     try {
       to.row(names.stream().map(row::cell).toList(), row.line);
     } catch (FormatException e) {
@@ -181,7 +181,7 @@ final class RecordTable {
     if (!sample.isEmpty()) {
       open();
     }
-    TableFeed last = feed;
+    NamedColumns last = feed;
     feed = null;
     if (last == null) {
       return;

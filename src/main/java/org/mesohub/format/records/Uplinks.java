@@ -17,7 +17,6 @@ import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.text.FieldText;
-import org.mesohub.format.text.LineDecoder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 
@@ -122,7 +121,7 @@ final class Uplinks {
                 json.enter('[');
                 while (json.element()) {
                   var object = new JsonRecord(0);
-                  object.addMembers(json, new LineDecoder(null));
+                  object.addMembers(json);
                   objects.add(object);
                 }
               })

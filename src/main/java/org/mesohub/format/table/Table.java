@@ -300,7 +300,7 @@ public final class Table {
     if (rows == null) {
       rows = new ArrayList<>();
       for (TableRow row : sample.rows().subList(firstRow, sample.rows().size())) {
-        if (DelimitedReader.beginsTable(row, headingText())) {
+        if (TableSections.beginsTable(row, headingText())) {
           break;
         }
         if (row.count() >= width() && row.isEmptyFrom(paddedWidth())) {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.Recall;
 import org.mesohub.format.RowSink;
@@ -15,10 +14,8 @@ import org.mesohub.format.SensorRecord;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.time.DateOrder;
-import org.mesohub.format.text.LineDecoder;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.notice.Notice;
-import org.mesohub.observation.notice.PutCode;
 
 /** The state of one input that all its tables share. */
 public final class TableContext {
@@ -28,7 +25,6 @@ public final class TableContext {
   private final RowSink sink;
   private final RejectReporter rejects;
   private NumberSyntax numbers;
-  final LineDecoder decoder;
   final BatchFiller filler;
   final CellWriter cells;
 
@@ -57,7 +53,6 @@ public final class TableContext {
     this.sink = sink;
     this.rejects = new RejectReporter(sink);
     this.numbers = new NumberSyntax(settings.decimal());
-    this.decoder = new LineDecoder(settings.encoding());
     this.filler = new BatchFiller(options, sink);
     this.cells = new CellWriter(filler);
   }
@@ -89,7 +84,6 @@ public final class TableContext {
             given.decimal() == null ? decimal : given.decimal(),
             given.missing().isEmpty() ? missing : given.missing(),
             given.separator(),
-            given.encoding(),
             given.lines());
   }
 
@@ -135,13 +129,6 @@ public final class TableContext {
 
   public NumberSyntax numbers() {
     return numbers;
-  }
-
-  /** Refuses a text whose headings would be unreadable in the encoding that was assumed. */
-  public void checkEncoding() {
-    if (decoder.isShiftJis()) {
-      throw new FormatException(PutCode.TEXT_IS_SHIFT_JIS.of());
-    }
   }
 
   /** The latest year that two digits may stand for: the year after the input arrived. */

@@ -1,6 +1,5 @@
 package org.mesohub.format.table;
 
-import java.nio.charset.Charset;
 import java.time.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,6 @@ import org.mesohub.format.text.LineRules;
  * @param decimal the decimal mark
  * @param missing words and numbers for a missing value, in all columns
  * @param separator between cells
- * @param encoding null to detect it
  * @param lines the lines to skip, and their fixed widths
  */
 public record TableSettings(
@@ -27,5 +25,4 @@ public record TableSettings(
     @Nullable Character decimal,
     List<String> missing,
     @Nullable Character separator,
-    @Nullable Charset encoding,
     LineRules lines) {}

@@ -78,6 +78,15 @@ public final class CsvFields {
     return count;
   }
 
+  /** Takes fields that are already separated: each begins one byte after the end of the last. */
+  public void wrap(byte[] b, int[] fieldEnds, int fields) {
+    bytes = b;
+    count = 0;
+    for (int i = 0; i < fields; i++) {
+      put(i == 0 ? 0 : fieldEnds[i - 1] + 1, fieldEnds[i]);
+    }
+  }
+
   /** One bit for each of up to 64 bytes, set at separators; compares eight bytes at a time. */
   private long separators(byte[] b, int off, int length) {
     long pattern = LineSplitter.ONES * (separator & 0xFF);

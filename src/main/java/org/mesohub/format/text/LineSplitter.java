@@ -16,6 +16,7 @@ public final class LineSplitter {
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   static final long ONES = 0x0101010101010101L;
+  private static final byte[] MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
 
   /** Takes lines; the bytes are valid during the call only. */
   public interface Lines {
@@ -118,6 +119,17 @@ public final class LineSplitter {
       }
     }
     return -1;
+  }
+
+  /** The start of a text after any byte order marks, which joined files also have between lines. */
+  public static int afterMark(byte[] b, int from, int to) {
+    int at = from;
+    while (to - at >= MARK.length
+        && b[at] == MARK[0]
+        && Arrays.equals(b, at, at + MARK.length, MARK, 0, MARK.length)) {
+      at += MARK.length;
+    }
+    return at;
   }
 
   /** Eight bytes, the first in the lowest bits. */

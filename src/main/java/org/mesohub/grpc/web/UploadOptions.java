@@ -50,6 +50,7 @@ record UploadOptions(PutHeader header, String file, boolean strict, boolean isIg
           "mapping",
           "time-format",
           "decimal",
+          "encoding",
           "table-interval",
           "sheet",
           "dry-run",
@@ -119,6 +120,7 @@ record UploadOptions(PutHeader header, String file, boolean strict, boolean isIg
             .setAccept(accept)
             .setRemember(remember)
             .setReportQuestions(true)
+            .setEncoding(text(given, "encoding"))
             .setSheet(text(given, "sheet"))
             .setMapping(text(given, "mapping"))
             .setTimeFormat(text(given, "time-format"))
@@ -265,7 +267,7 @@ record UploadOptions(PutHeader header, String file, boolean strict, boolean isIg
     if (!text(given, "sheet").isEmpty()) {
       update(digest, text(given, "sheet"));
     }
-    Stream.of("column", "units")
+    Stream.of("column", "units", "encoding")
         .filter(given::containsKey)
         .forEach(name -> update(digest, "/" + name + text(given, name)));
     if (flag(given, "accept")) {

@@ -2,6 +2,7 @@ package org.mesohub.grpc.wire;
 
 import static org.mesohub.api.ApiException.invalid;
 
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import org.mesohub.api.Right;
 import org.mesohub.api.StationSearch;
 import org.mesohub.format.Answers.Mode;
 import org.mesohub.format.ReadSettings;
+import org.mesohub.format.text.Utf8Input;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeExpression;
@@ -361,7 +363,13 @@ public final class RequestCodec {
         header.getContextBytes(),
         header.getReplace(),
         header.getSheet(),
-        header.getReplaceAll());
+        header.getReplaceAll(),
+        header.getEncoding().isEmpty() ? null : encoding(header.getEncoding()));
+  }
+
+  private static Charset encoding(String name) {
+    return Utf8Input.named(name)
+        .orElseThrow(() -> invalid("header.encoding: " + Utf8Input.unknown(name)));
   }
 
   public static PutOptions.@Nullable Token token(String field, PutToken token) {

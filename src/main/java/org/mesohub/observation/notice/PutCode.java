@@ -164,18 +164,11 @@ public enum PutCode implements Code {
       Remedy.of(
           "nothing was stored: get the rows with --raw (&.raw=true; raw=1 in /v2), or remove the mark to store them where no adjustment applies",
           "upload values that were downloaded without adjustments")),
-  TEXT_IS_SHIFT_JIS(
-      Severity.ERROR,
-      "the text is not UTF-8, and looks like Shift_JIS",
+  ENCODING_USED(
+      Severity.NOTE,
+      "read the text as {encoding}",
       Remedy.of(
-          "nothing was stored: save it as UTF-8, or pass a --mapping with the line 'encoding : Shift_JIS'",
-          "save it as UTF-8, or add the line 'encoding : Shift_JIS' to the “Mapping”")),
-  ENCODING_UNKNOWN(
-      Severity.WARNING,
-      "the text is not UTF-8, and does not look like Windows-1252, as which it was read, so names and texts may be garbled",
-      Remedy.of(
-          "save it as UTF-8, or pass a --mapping with a line such as 'encoding : windows-1251'",
-          "save it as UTF-8, or add a line such as 'encoding : windows-1251' to the “Mapping”")),
+          "if letters are wrong, pass --encoding", "if letters are wrong, set the “Encoding”")),
   TIMES_READ_AS_UTC(
       Severity.WARNING,
       "times without an offset were read as UTC",

@@ -81,11 +81,9 @@ class ProfilesTest {
   }
 
   @Test
-  void shiftJisIsReadIfDeclaredAndRefusedIfNot() {
+  void aMappingMayDeclareShiftJis() {
     byte[] file = "年月日,平均気温(℃)\n2023/7/13,25.1\n".getBytes(Charset.forName("Shift_JIS"));
 
-    assertThatThrownBy(() -> new Put().station("A").zone("UTC").read(file))
-        .hasMessageContaining("encoding : Shift_JIS");
     assertThat(
             new Put()
                 .station("A")
@@ -94,16 +92,5 @@ class ProfilesTest {
                 .read(file))
         .containsExactly(
             Map.of("key", "A 2023-07-13T23:59:00Z", "air_temperature[Cel]/86400s", "25.1"));
-  }
-
-  @Test
-  void anotherScriptInAnUndeclaredEncodingIsWarnedAbout() {
-    var put = new Put();
-
-    put.read(
-        "station,time,temp_c,Погода\nA,2024-05-01T12:00Z,1,x\n"
-            .getBytes(Charset.forName("windows-1251")));
-
-    assertThat(put.sink.warnings).anyMatch(warning -> warning.contains("garbled"));
   }
 }

@@ -58,9 +58,7 @@ final class Put {
   List<Map<String, String>> read(byte[] bytes) {
     FormatReader reader =
         FormatReaders.detect(ReaderOptions.DEFAULTS.withHints(hints).withProfiles(profiles), sink);
-    reader.feed(bytes, 0, bytes.length);
-    reader.finish();
-    format = reader.format();
+    format = reader.read(bytes);
     List<Map<String, String>> rows = new ArrayList<>();
     for (ObservationBatch batch : sink.batches) {
       for (int row = 0; row < batch.rows(); row++) {

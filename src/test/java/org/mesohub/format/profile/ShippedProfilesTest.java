@@ -190,7 +190,7 @@ class ShippedProfilesTest {
   void aTableConvertedFromKnmisIsNotScaledAgain() {
     byte[] converted = "STN,YYYYMMDD,TG\n260,20000101,6.1\n".getBytes(StandardCharsets.UTF_8);
 
-    assertThat(Profiles.SHIPPED.find(converted, 0, converted.length)).isNull();
+    assertThat(Profiles.SHIPPED.find(converted)).isNull();
   }
 
   @Test

@@ -324,9 +324,6 @@ public class JsonReadersTest {
   void synoptic_responses_keep_their_reader() {
     byte[] b = SynopticReaderTest.SERIES.getBytes(StandardCharsets.UTF_8);
     FormatReader reader = FormatReaders.detect(ReaderOptions.DEFAULTS, new Collected());
-    reader.feed(b, 0, b.length);
-    reader.finish();
-
-    assertThat(reader.format()).isEqualTo("synoptic");
+    assertThat(reader.read(b)).isEqualTo("synoptic");
   }
 }

@@ -1,15 +1,15 @@
 package org.mesohub.format.binary.container;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
@@ -56,18 +56,30 @@ public final class ArchiveMembers {
     return String.join("+", rowFormats.isEmpty() ? otherFormats : rowFormats);
   }
 
-  /** The reader for a regular file of an archive; null if the file is skipped. */
-  @Nullable Member openFile(String path, long size) {
+  /** Whether a regular file of an archive is to be read. The others are named at the end. */
+  boolean wants(String path, long size) {
     MemberKind kind = MemberKind.of(path);
     if (kind == MemberKind.SYSTEM) {
-      return null;
+      return false;
     }
     if (kind == MemberKind.DOCUMENT || size == 0 || isExcluded(path)) {
       skipped.add(label(path) + (size == 0 ? " (empty)" : ""));
-      return null;
+      return false;
     }
+    return true;
+  }
+
+  /** Reads a file of an archive to its end. */
+  void read(String path, InputStream content) throws IOException {
+    Member member = open(label(path));
     ReaderOptions options = layer.options().withHints(layer.options().hints().withName(path));
-    return open(label(path), sink -> layer.openContent(options, sink));
+    String format;
+    try {
+      format = layer.openContent(options, member.sink()).read(content);
+    } catch (FormatException e) {
+      throw member.refusal(e);
+    }
+    member.finish(format);
   }
 
   /** By the mapping's rules if it names members, else also by those of the profiles. */
@@ -83,8 +95,8 @@ public final class ArchiveMembers {
   }
 
   /** A member with the given name in messages. */
-  public Member open(String label, Function<RowSink, FormatReader> reader) {
-    return new Member(label, reader);
+  public Member open(String label) {
+    return new Member(label);
   }
 
   /** Ends an archive, which must have had a file to read. */
@@ -148,18 +160,21 @@ public final class ArchiveMembers {
     }
   }
 
-  /** The reader of one member. It fails if the member has rows and none of them is readable. */
-  public final class Member implements FormatReader {
+  /** One file or sheet. */
+  public final class Member {
     private final String label;
-    private final FormatReader reader;
     private boolean hasRows;
     private boolean hasStations;
     private boolean refused;
     private @Nullable Reject firstReject;
 
-    private Member(String label, Function<RowSink, FormatReader> open) {
+    private Member(String label) {
       this.label = label;
-      this.reader = open.apply(new Sink());
+    }
+
+    /** Where its reader delivers. */
+    public RowSink sink() {
+      return new Sink();
     }
 
     /** Whether observations or stations of this member have been accepted. */
@@ -172,42 +187,19 @@ public final class ArchiveMembers {
       return refused;
     }
 
-    @Override
-    public String format() {
-      return reader.format();
-    }
-
-    @Override
-    public void feed(byte[] buf, int off, int len) {
-      try {
-        reader.feed(buf, off, len);
-      } catch (FormatException e) {
-        throw withMemberName(e);
-      }
-    }
-
-    @Override
-    public void finish() {
-      try {
-        reader.finish();
-      } catch (FormatException e) {
-        throw withMemberName(e);
-      }
+    /** Ends a member that was read. Fails if it has rows and none of them is readable. */
+    public void finish(String format) {
       if (firstReject != null && !hasDelivered()) {
-        throw withMemberName(
+        throw refusal(
             new FormatException(
                 "none of its rows can be read; line %d: %s"
                     .formatted(firstReject.line(), firstReject.reason())));
       }
-      (hasRows ? rowFormats : otherFormats).addAll(List.of(format().split("\\+", -1)));
+      (hasRows ? rowFormats : otherFormats).addAll(List.of(format.split("\\+", -1)));
     }
 
-    @Override
-    public void close() {
-      reader.close();
-    }
-
-    private FormatException withMemberName(FormatException e) {
+    /** The failure of its reader, with its name. */
+    public FormatException refusal(FormatException e) {
       refused = true;
       return e.inMember(label);
     }

@@ -3,29 +3,35 @@ package org.mesohub.format.binary.container;
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdIOException;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.tukaani.xz.MemoryLimitException;
 import org.tukaani.xz.XZInputStream;
 
-/** Compressed streams whose decoders pull their input. Each reads concatenated streams. */
+/** The kinds of compression. Each decoder reads concatenated streams. */
 public enum Compression {
-  BZIP2(6 << 20),
-  XZ(9 << 20),
-  ZSTD(8 << 20);
+  GZIP(0, false),
+  BZIP2(6 << 20, false),
+  XZ(9 << 20, true),
+  ZSTD(8 << 20, true);
 
   /** Memory that suffices for the default settings of the compressor, bytes. */
   final long usualMemoryBytes;
 
-  Compression(long usualMemoryBytes) {
+  final boolean mayNeedMoreMemory;
+
+  Compression(long usualMemoryBytes, boolean mayNeedMoreMemory) {
+    this.mayNeedMoreMemory = mayNeedMoreMemory;
     this.usualMemoryBytes = usualMemoryBytes;
   }
 
   /** A decoder that fails if it needs more than the given memory. */
   InputStream open(InputStream in, long memoryBytes) throws IOException {
     return switch (this) {
-      case BZIP2 -> new BZip2CompressorInputStream(in, true);
+      case GZIP -> new GzipMembers(in);
+      case BZIP2 -> new BZip2CompressorInputStream(new BufferedInputStream(in), true);
       case XZ -> new XZInputStream(in, (int) (memoryBytes >> 10));
       case ZSTD ->
           new ZstdInputStreamNoFinalizer(in).setLongMax(Long.numberOfTrailingZeros(memoryBytes));

@@ -11,9 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.text.ArrayInput;
 
 /**
- * A temporary file for input that needs random access or a decoder that pulls. It is unlinked when
+ * A temporary file for input that needs random access or is read again. It is unlinked when
  * it is opened, so its space is freed when it is closed or collected, or the process ends.
  *
  * <p>A failure of the disk is an {@link UncheckedIOException}; a checked exception means that the
@@ -57,6 +58,14 @@ public final class InputSpool implements AutoCloseable {
     length += len;
   }
 
+  /** Appends the rest of a stream. */
+  public void append(InputStream in) throws IOException {
+    var piece = new byte[ArrayInput.PIECE_BYTES];
+    for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
+      append(piece, 0, count);
+    }
+  }
+
   public long length() {
     return length;
   }
@@ -81,7 +90,7 @@ public final class InputSpool implements AutoCloseable {
     }
     var bytes = new byte[count];
     for (int at = 0; at < count; ) {
-      at += readSome(offset + at, bytes, at, count - at);
+      at += readAt(offset + at, bytes, at, count - at);
     }
     return ByteBuffer.wrap(bytes);
   }
@@ -91,7 +100,7 @@ public final class InputSpool implements AutoCloseable {
     return new BufferedInputStream(new Tail(offset), BUFFER_BYTES);
   }
 
-  private int readSome(long offset, byte[] into, int off, int len) {
+  private int readAt(long offset, byte[] into, int off, int len) {
     try {
       // The JDK copies through a direct buffer of the same size, which each thread keeps.
       return file.read(ByteBuffer.wrap(into, off, Math.min(len, BUFFER_BYTES)), offset);
@@ -109,7 +118,7 @@ public final class InputSpool implements AutoCloseable {
     }
   }
 
-  private final class Tail extends InputStream {
+  private final class Tail extends ArrayInput {
     private long position;
 
     Tail(long position) {
@@ -117,14 +126,8 @@ public final class InputSpool implements AutoCloseable {
     }
 
     @Override
-    public int read() {
-      var one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-    }
-
-    @Override
-    public int read(byte[] into, int off, int len) {
-      int count = readSome(position, into, off, len);
+    protected int readSome(byte[] into, int off, int len) {
+      int count = readAt(position, into, off, len);
       position += Math.max(0, count);
       return count;
     }

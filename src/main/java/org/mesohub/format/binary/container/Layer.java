@@ -1,6 +1,5 @@
 package org.mesohub.format.binary.container;
 
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
@@ -8,6 +7,7 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.ForwardingSink;
+import org.mesohub.format.read.LineReader;
 import org.mesohub.support.heap.HeapPlan;
 
 /**
@@ -31,17 +31,22 @@ public final class Layer {
   private final RowSink sink;
   private long reserved;
 
+  /** Chooses the reader of some lines of UTF-8 by the first of them. */
+  public interface LineFormats {
+    LineReader reader(byte[] head, ReaderOptions options, RowSink sink);
+  }
+
   private static final class Shared {
     final Function<Layer, FormatReader> detector;
-    final BiFunction<ReaderOptions, RowSink, FormatReader> textDetector;
+    final LineFormats lineFormats;
     long unpacked;
     long entries;
 
     Shared(
         Function<Layer, FormatReader> detector,
-        BiFunction<ReaderOptions, RowSink, FormatReader> textDetector) {
+        LineFormats lineFormats) {
       this.detector = detector;
-      this.textDetector = textDetector;
+      this.lineFormats = lineFormats;
     }
   }
 
@@ -57,14 +62,13 @@ public final class Layer {
    * The layer of an input as it is sent.
    *
    * @param detector creates the reader for content of any format
-   * @param textDetector the same for text
    */
   public static Layer outermost(
       ReaderOptions options,
       RowSink sink,
       Function<Layer, FormatReader> detector,
-      BiFunction<ReaderOptions, RowSink, FormatReader> textDetector) {
-    return new Layer(new Shared(detector, textDetector), null, options, sink);
+      LineFormats lineFormats) {
+    return new Layer(new Shared(detector, lineFormats), null, options, sink);
   }
 
   public ReaderOptions options() {
@@ -96,9 +100,9 @@ public final class Layer {
     return shared.detector.apply(new Layer(shared, this, innerOptions, summing));
   }
 
-  /** A reader for the text that a binary table is converted to. */
-  public FormatReader openText(ReaderOptions textOptions, RowSink textSink) {
-    return shared.textDetector.apply(textOptions, textSink);
+  /** The reader for the rows of a binary table, from the first of them as lines. */
+  LineReader openLines(byte[] head, ReaderOptions tableOptions, RowSink tableSink) {
+    return shared.lineFormats.reader(head, tableOptions, tableSink);
   }
 
   /** Counts bytes that decompression or conversion produced; a {@link RowSink#checkpoint}. */

@@ -23,7 +23,7 @@ import org.sqlite.SQLiteLimits;
 import org.sqlite.SQLiteOpenMode;
 
 /**
- * Reads the archive table of weewx's SQLite database as CSV, and then its daily extremes. The file
+ * Reads the archive table of weewx's SQLite database, and then its daily extremes. The file
  * is untrusted, so no expression of its schema is evaluated.
  */
 @Internal
@@ -146,15 +146,15 @@ public final class WeewxDatabaseReader extends SpoolingReader {
 
   private void copy(Statement sql) throws SQLException {
     var days = new WeewxDays(layer.options(), layer.sink());
-    var csv = new CsvFeed(layer, "SQLite", layer.openText(days.options(), days));
+    var table = new BinaryTable(layer, "SQLite", days.options(), days);
     var columns = sql.executeQuery("SELECT * FROM archive LIMIT 0").getMetaData();
     var names = new String[columns.getColumnCount()];
     for (int i = 0; i < names.length; i++) {
       String name = columns.getColumnName(i + 1);
-      csv.text(name);
+      table.row.text(name);
       names[i] = '"' + name.replace("\"", "\"\"") + '"';
     }
-    csv.endRow();
+    table.endRow();
     // Each cell costs native calls, and most columns are always NULL.
     ResultSet counts =
         sql.executeQuery(
@@ -173,16 +173,16 @@ public final class WeewxDatabaseReader extends SpoolingReader {
       for (boolean isSelected : isFilled) {
         Object cell = isSelected ? rows.getObject(position++) : null;
         if (cell == null) {
-          csv.empty();
+          table.row.empty();
         } else if (cell instanceof Double number) {
-          csv.number(number, true);
+          table.row.number(number, true);
         } else {
-          csv.text(cell instanceof byte[] ? "(binary)" : cell.toString());
+          table.row.text(cell instanceof byte[] ? "(binary)" : cell.toString());
         }
       }
-      csv.endRow();
+      table.endRow();
     }
-    csv.finish();
+    table.finish();
     days.read(sql);
   }
 

@@ -10,6 +10,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.archivers.zip.ZipMethod;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.text.ArrayInput;
 
 /** A spooled zip archive whose entries are verified and counted as they are read. */
 public final class ZipArchive {
@@ -62,6 +63,15 @@ public final class ZipArchive {
 
   /** The content of an entry. Reading it throws {@link FormatException} if it is damaged. */
   public InputStream open(ZipArchiveEntry entry) {
+    return open(entry, new Decoding(ArchiveMembers.label(entry.getName()) + " in the zip archive"));
+  }
+
+  /** The same for {@link ArchiveMembers}, which names the entry in a failure. */
+  InputStream openMember(ZipArchiveEntry entry) {
+    return open(entry, decoding);
+  }
+
+  private InputStream open(ZipArchiveEntry entry, Decoding failures) {
     String label = ArchiveMembers.label(entry.getName());
     if (entry.getGeneralPurposeBit().usesEncryption()) {
       throw new FormatException(label + ": the file is encrypted; unpack the archive first");
@@ -71,7 +81,7 @@ public final class ZipArchive {
           "%s: zip compression method %d is not supported; unpack the archive first"
               .formatted(label, entry.getMethod()));
     }
-    return new Content(entry, new Decoding(label + " in the zip archive"));
+    return new Content(entry, failures);
   }
 
   /** Closes the library's view, and with it the spool. */
@@ -79,7 +89,7 @@ public final class ZipArchive {
     ZipFile.closeQuietly(zip);
   }
 
-  private final class Content extends InputStream {
+  private final class Content extends ArrayInput {
     private final ZipArchiveEntry entry;
     private final Decoding decoding;
     private final InputStream in;
@@ -93,13 +103,7 @@ public final class ZipArchive {
     }
 
     @Override
-    public int read() {
-      var one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-    }
-
-    @Override
-    public int read(byte[] into, int off, int len) {
+    protected int readSome(byte[] into, int off, int len) {
       int count = decoding.call(() -> in.read(into, off, len));
       if (count > 0) {
         crc.update(into, off, count);

@@ -6,12 +6,9 @@ import java.io.UncheckedIOException;
 import java.util.function.Function;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.FormatReader;
 
 /** Reads the files of a zip archive. It is spooled, because its directory is at its end. */
 public final class ZipReader extends SpoolingReader {
-  private static final int OUTPUT_BYTES = 64 << 10;
-
   private final Function<ZipArchive, String> workbooks;
 
   /**
@@ -51,24 +48,16 @@ public final class ZipReader extends SpoolingReader {
 
   private String files(ZipArchive archive) {
     var members = new ArchiveMembers(layer);
-    var output = new byte[OUTPUT_BYTES];
     for (ZipArchiveEntry entry : archive.entries()) {
       if (entry.isUnixSymlink() || (entry.isDirectory() && entry.getSize() == 0)) {
         continue;
       }
-      FormatReader member = members.openFile(entry.getName(), entry.getSize());
-      if (member == null) {
-        continue;
-      }
-      try (InputStream in = archive.open(entry)) {
-        for (int count = in.read(output); count >= 0; count = in.read(output)) {
-          member.feed(output, 0, count);
+      if (members.wants(entry.getName(), entry.getSize())) {
+        try (InputStream in = archive.openMember(entry)) {
+          members.read(entry.getName(), in);
+        } catch (IOException e) {
+          throw new UncheckedIOException("cannot read a temporary file", e);
         }
-        member.finish();
-      } catch (IOException e) {
-        throw new UncheckedIOException("cannot read a temporary file", e);
-      } finally {
-        member.close();
       }
     }
     members.finishArchive("zip archive");

@@ -1,33 +1,32 @@
 package org.mesohub.format.binary.netcdf;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import org.apache.commons.lang3.ArrayUtils;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.binary.container.Layer;
+import org.mesohub.format.text.ArrayInput;
 
 /**
- * Buffers the header of a classic netCDF file and chooses its reader: a file with a CF time
+ * Parses the header of a classic netCDF file and chooses its reader: a file with a CF time
  * coordinate is a table, and any other goes to the reader of MADIS.
  */
 public final class NetcdfDetector implements FormatReader {
-  /** Opens the reader of MADIS, which is then fed the file from its first byte. */
+  /** Opens the reader of MADIS, which then reads the file from its first byte. */
   public interface Madis {
     FormatReader open(Header header, ReaderOptions options, RowSink sink);
   }
 
+  private static final int FIRST_BYTES = 8 << 10;
+
   private final Layer layer;
   private final Madis madis;
-  private ByteBuilder held = new ByteBuilder(8 << 10);
-
-  /** Length at which the header is parsed next; doubling keeps the work linear. */
-  private int attemptAt = 8 << 10;
-
-  private @Nullable FormatReader reader;
 
   public NetcdfDetector(Layer layer, Madis madis) {
     this.layer = layer;
@@ -35,67 +34,38 @@ public final class NetcdfDetector implements FormatReader {
   }
 
   @Override
-  public String format() {
-    return reader == null ? "" : reader.format();
-  }
-
-  @Override
-  public void feed(byte[] buf, int off, int len) {
-    int at = off;
-    while (reader == null && at < off + len) {
-      int step = Math.min(off + len - at, attemptAt - held.size());
-      held.append(buf, at, step);
-      at += step;
-      if (held.size() == attemptAt) {
-        if (!choose() && attemptAt >= Header.BYTES_MAX) {
-          throw new FormatException(
-              "the netCDF header has more than " + Header.BYTES_MAX + " bytes", attemptAt);
-        }
-        attemptAt *= 2;
+  public String read(InputStream in) throws IOException {
+    byte[] head = {};
+    // Doubling the length at which the header is parsed keeps the work linear.
+    for (int length = FIRST_BYTES; ; length *= 2) {
+      head = ArrayUtils.addAll(head, in.readNBytes(length - head.length));
+      Header header = parse(head);
+      if (header != null) {
+        return reader(header).read(ArrayInput.rewound(head, in));
+      }
+      if (head.length < length) {
+        throw new FormatException(
+            "the netCDF file ends in its header: it is truncated, send the complete file");
+      }
+      if (length >= Header.BYTES_MAX) {
+        throw new FormatException(
+            "the netCDF header has more than " + Header.BYTES_MAX + " bytes", length);
       }
     }
-    if (reader != null) {
-      reader.feed(buf, at, off + len - at);
-    }
   }
 
-  @Override
-  public void finish() {
-    if (reader == null && !choose()) {
-      throw new FormatException(
-          "the netCDF file ends in its header: it is truncated, send the complete file");
-    }
-    if (reader != null) {
-      reader.finish();
-    }
-  }
-
-  @Override
-  public void close() {
-    if (reader != null) {
-      reader.close();
-    }
-  }
-
-  /**
-   * Opens the reader; false if the header is still incomplete.
-   *
-   * @throws FormatException if the header is damaged, or the chosen reader refuses it
-   */
-  private boolean choose() {
-    Header header;
+  /** Null if the header is incomplete. */
+  private static @Nullable Header parse(byte[] head) {
     try {
-      header = Header.parse(ByteBuffer.wrap(held.array(), 0, held.size()));
+      return Header.parse(ByteBuffer.wrap(head));
     } catch (BufferUnderflowException e) {
-      return false;
+      return null;
     }
-    FormatReader chosen =
-        header.variable("observationTime") != null || TimeAxis.find(header) == null
-            ? madis.open(header, layer.options(), layer.sink())
-            : new NetcdfTableReader(layer, header);
-    reader = chosen;
-    chosen.feed(held.array(), 0, held.size());
-    held = new ByteBuilder(0);
-    return true;
+  }
+
+  private FormatReader reader(Header header) {
+    return header.variable("observationTime") != null || TimeAxis.find(header) == null
+        ? madis.open(header, layer.options(), layer.sink())
+        : new NetcdfTableReader(layer, header);
   }
 }

@@ -21,7 +21,7 @@ import org.mesohub.format.binary.cf.CfColumns;
 import org.mesohub.format.binary.cf.CfVariable;
 import org.mesohub.format.binary.cf.ValidRange;
 import org.mesohub.format.binary.container.ArchiveMembers;
-import org.mesohub.format.binary.container.CsvFeed;
+import org.mesohub.format.binary.container.BinaryTable;
 import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.netcdf.Header.Dimension;
 import org.mesohub.format.binary.netcdf.Header.Variable;
@@ -32,6 +32,7 @@ import org.mesohub.format.binary.netcdf.TableVariables.Entry;
 import org.mesohub.format.read.AdjustedMark;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.LongValues;
+import org.mesohub.format.table.CellRow;
 import org.mesohub.format.table.heading.CfFlags;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.observation.notice.PutCode;
@@ -154,8 +155,8 @@ final class NetcdfTable {
     warnOfIndexIds();
     warnOfZone();
     TimeCoordinate times = times();
-    var csv = new CsvFeed(layer, "netCDF", layer.openText(layer.options(), sink));
-    var rows = new TableRows(outputs(times, csv), times, geometry.isArray(), csv);
+    var table = new BinaryTable(layer, "netCDF", layer.options(), sink);
+    var rows = new TableRows(outputs(times, table.row), times, geometry.isArray(), table);
     walk(rows::write);
     rows.finish();
     for (Entry entry : entries) {
@@ -222,7 +223,7 @@ final class NetcdfTable {
         });
   }
 
-  private List<Output> outputs(TimeCoordinate times, CsvFeed csv) {
+  private List<Output> outputs(TimeCoordinate times, CellRow cells) {
     List<CfVariable> described =
         entries.stream()
             .map(entry ->
@@ -253,18 +254,18 @@ final class NetcdfTable {
     }
     List<CfFlags> flags = CfColumns.flags(described, columns, mapping);
     var builder =
-        new Outputs(variables, this::values, columns, levels, surveyed.seconds(), times, csv);
+        new Outputs(variables, this::values, columns, levels, surveyed.seconds(), times, cells);
     var groups = new ArrayList<List<Output>>();
     for (int i = 0; i < entries.size(); i++) {
       groups.add(builder.ofValues(i, described.get(i), flags));
     }
     return Stream.concat(
-            globalStation(csv),
+            globalStation(cells),
             CfFlags.merged(groups, flags, builder::ofFlags).stream().flatMap(List::stream))
         .toList();
   }
 
-  private Stream<Output> globalStation(CsvFeed csv) {
+  private Stream<Output> globalStation(CellRow cells) {
     boolean isNamed =
         !layer.options().hints().settings().station().isEmpty()
             || mapping.roleConstants().containsKey(ColumnMapping.Role.STATION)
@@ -276,7 +277,7 @@ final class NetcdfTable {
         .filter(name -> !isNamed && !name.isEmpty())
         .limit(1)
         .map(LongValues::truncate)
-        .map(name -> new Output("station", Stamp.ANY, (s, r) -> true, (s, r) -> csv.text(name)));
+        .map(name -> new Output("station", Stamp.ANY, (s, r) -> true, (s, r) -> cells.text(name)));
   }
 
   /** The levels of each variable, or null. */

@@ -8,12 +8,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.binary.cf.CfColumn;
 import org.mesohub.format.binary.cf.CfVariable;
-import org.mesohub.format.binary.container.CsvFeed;
+import org.mesohub.format.binary.container.BinaryTable;
 import org.mesohub.format.binary.netcdf.Header.Variable;
 import org.mesohub.format.binary.netcdf.TableRows.Output;
 import org.mesohub.format.binary.netcdf.TableRows.Stamp;
 import org.mesohub.format.binary.netcdf.TableVariables.Entry;
 import org.mesohub.format.read.BatchFiller;
+import org.mesohub.format.table.CellRow;
 import org.mesohub.format.table.heading.CfFlags;
 
 /** Makes the columns of the CSV: one for each level of a variable and length of its time bounds. */
@@ -41,7 +42,7 @@ final class Outputs {
   private final List<@Nullable Levels> levels;
   private final List<Integer> lengths;
   private final TimeCoordinate times;
-  private final CsvFeed csv;
+  private final CellRow cells;
   private int count;
 
   Outputs(
@@ -51,7 +52,7 @@ final class Outputs {
       List<@Nullable Levels> levels,
       List<Integer> lengths,
       TimeCoordinate times,
-      CsvFeed csv) {
+      CellRow cells) {
     this.entries = variables.entries;
     this.time = variables.time;
     this.geometry = variables.geometry;
@@ -60,7 +61,7 @@ final class Outputs {
     this.levels = levels;
     this.lengths = lengths;
     this.times = times;
-    this.csv = csv;
+    this.cells = cells;
   }
 
   List<Output> ofValues(int position, CfVariable described, List<CfFlags> flags) {
@@ -83,14 +84,14 @@ final class Outputs {
       TableRows.Test applies = part.getValue();
       outputs.add(
           new Output(
-              label == null ? CsvFeed.headingOf(described.name(), described.units()) : label,
+              label == null ? BinaryTable.heading(described.name(), described.units()) : label,
               stamp,
               (s, r) -> applies.test(s, r) && values.isPresent(values.index(s, r) + shift),
               (s, r) -> {
                 if (applies.test(s, r)) {
-                  values.write(values.index(s, r) + shift, column.conversion(), csv);
+                  values.write(values.index(s, r) + shift, column.conversion(), cells);
                 } else {
-                  csv.empty();
+                  cells.empty();
                 }
               }));
     }
@@ -117,7 +118,7 @@ final class Outputs {
               column.spansBounds() ? Stamp.END : Stamp.INSTANT,
               (s, r) -> false,
               (s, r) ->
-                  csv.text(
+                  cells.text(
                       !applies.test(s, r)
                           ? ""
                           : flags.flag(i -> {

@@ -1,7 +1,7 @@
 package org.mesohub.format.binary.netcdf;
 
 import java.util.List;
-import org.mesohub.format.binary.container.CsvFeed;
+import org.mesohub.format.binary.container.BinaryTable;
 
 /**
  * Writes observations as rows. A value over time bounds is stamped with their end, so it may belong
@@ -32,7 +32,7 @@ final class TableRows {
   private final List<Output> periods;
   private final TimeCoordinate times;
   private final boolean isPadded;
-  private final CsvFeed csv;
+  private final BinaryTable table;
 
   /** The observation whose values over bounds are not yet written. */
   private long heldRow = NO_ROW;
@@ -43,15 +43,15 @@ final class TableRows {
   /**
    * @param isPadded whether an observation without values only fills an array
    */
-  TableRows(List<Output> outputs, TimeCoordinate times, boolean isPadded, CsvFeed csv) {
+  TableRows(List<Output> outputs, TimeCoordinate times, boolean isPadded, BinaryTable table) {
     this.outputs = outputs;
     this.instants = outputs.stream().filter(one -> one.stamp == Stamp.INSTANT).toList();
     this.periods = outputs.stream().filter(one -> one.stamp == Stamp.END).toList();
     this.times = times;
     this.isPadded = isPadded || !periods.isEmpty();
-    this.csv = csv;
-    outputs.forEach(output -> csv.text(output.heading));
-    csv.endRow();
+    this.table = table;
+    outputs.forEach(output -> table.row.text(output.heading));
+    table.endRow();
   }
 
   void write(long station, long row) {
@@ -82,7 +82,7 @@ final class TableRows {
 
   void finish() {
     flush();
-    csv.finish();
+    table.finish();
   }
 
   private void flush() {
@@ -113,11 +113,11 @@ final class TableRows {
       if (row != NO_ROW) {
         output.cell.visit(station, row);
       } else if (output.stamp == Stamp.TIME && time != TimeCoordinate.NONE) {
-        csv.time(time, true);
+        table.row.time(time, true);
       } else {
-        csv.empty();
+        table.row.empty();
       }
     }
-    csv.endRow();
+    table.endRow();
   }
 }

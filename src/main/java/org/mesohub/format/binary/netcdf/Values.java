@@ -8,10 +8,10 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.binary.cf.ValidRange;
-import org.mesohub.format.binary.container.CsvFeed;
 import org.mesohub.format.binary.netcdf.Header.Type;
 import org.mesohub.format.binary.netcdf.Header.Variable;
 import org.mesohub.format.read.LongValues;
+import org.mesohub.format.table.CellRow;
 
 /** The values of a variable, unpacked and without missing codes. */
 final class Values {
@@ -96,21 +96,21 @@ final class Values {
     return variable.type() == Type.CHAR ? !text(index).isEmpty() : !Double.isNaN(number(index));
   }
 
-  void write(long index, @Nullable UnaryOperator<BigDecimal> conversion, CsvFeed csv) {
+  void write(long index, @Nullable UnaryOperator<BigDecimal> conversion, CellRow cells) {
     if (variable.type() == Type.CHAR) {
-      csv.text(text(index));
+      cells.text(text(index));
       return;
     }
     double value = number(index);
     boolean isDouble = packed || variable.type() != Type.FLOAT;
     if (Double.isNaN(value)) {
-      csv.empty();
+      cells.empty();
     } else if (axis != null) {
-      csv.time(axis.micros(value), true);
+      cells.time(axis.micros(value), true);
     } else if (conversion != null && Double.isFinite(value)) {
-      csv.number(conversion.apply(exact(value, isDouble)).doubleValue(), isDouble);
+      cells.number(conversion.apply(exact(value, isDouble)).doubleValue(), isDouble);
     } else {
-      csv.number(value, isDouble);
+      cells.number(value, isDouble);
     }
   }
 

@@ -21,8 +21,8 @@ import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.apache.parquet.schema.Type.Repetition;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.binary.container.CsvFeed;
 import org.mesohub.format.read.LongValues;
+import org.mesohub.format.table.CellRow;
 
 /** A flat column of a Parquet file, and the conversion of its values (LogicalTypes.md). */
 final class ParquetField {
@@ -201,15 +201,15 @@ final class ParquetField {
   }
 
   /** Writes a {@link #value}, or an empty cell for null. */
-  void write(@Nullable Object value, CsvFeed csv) {
+  void write(@Nullable Object value, CellRow cells) {
     if (value == null) {
-      csv.empty();
+      cells.empty();
     } else if (value instanceof Long micros) {
-      csv.time(micros, kind == Kind.INSTANT);
+      cells.time(micros, kind == Kind.INSTANT);
     } else if (value instanceof Number number) {
-      csv.number(number.doubleValue(), number instanceof Double);
+      cells.number(number.doubleValue(), number instanceof Double);
     } else {
-      csv.text((String) value);
+      cells.text((String) value);
     }
   }
 

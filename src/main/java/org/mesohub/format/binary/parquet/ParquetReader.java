@@ -12,7 +12,7 @@ import org.apache.parquet.format.FileMetaData;
 import org.apache.parquet.format.RowGroup;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
-import org.mesohub.format.binary.container.CsvFeed;
+import org.mesohub.format.binary.container.BinaryTable;
 import org.mesohub.format.binary.container.Decoding;
 import org.mesohub.format.binary.container.InputSpool;
 import org.mesohub.format.binary.container.Layer;
@@ -48,21 +48,21 @@ public final class ParquetReader extends SpoolingReader {
           .sink()
           .warn("skipped nested or binary Parquet columns: " + String.join(", ", schema.skipped()));
     }
-    var csv = new CsvFeed(layer, "Parquet", layer.openText(options(schema), layer.sink()));
-    schema.fields().forEach(field -> csv.heading(field.name(), field.units()));
-    csv.endRow();
+    var table = new BinaryTable(layer, "Parquet", options(schema), layer.sink());
+    schema.fields().forEach(field -> table.row.text(BinaryTable.heading(field.name(), field.units())));
+    table.endRow();
     long footerBytes = layer.reserved();
     long rows = 0;
     for (RowGroup group : footer.getRow_groups()) {
       if (group.getNum_rows() > 0) {
-        read(group, schema, new PageMemory(layer, footerBytes), input, csv);
+        read(group, schema, new PageMemory(layer, footerBytes), input, table);
         rows += group.getNum_rows();
       }
     }
     if (rows != footer.getNum_rows()) {
       throw DECODING.damaged("it has %d of %d rows".formatted(rows, footer.getNum_rows()));
     }
-    csv.finish();
+    table.finish();
   }
 
   /** Earlier releases demanded a zone for INT96, so one that is given is not an error. */
@@ -109,7 +109,7 @@ public final class ParquetReader extends SpoolingReader {
   }
 
   private void read(
-      RowGroup group, Schema schema, PageMemory memory, InputSpool input, CsvFeed csv) {
+      RowGroup group, Schema schema, PageMemory memory, InputSpool input, BinaryTable table) {
     List<ParquetField> fields = schema.fields();
     List<ColumnReader> columns = new ArrayList<>();
     for (ParquetField field : fields) {
@@ -125,9 +125,9 @@ public final class ParquetReader extends SpoolingReader {
     }
     for (long row = 0; row < group.getNum_rows(); row++) {
       for (int i = 0; i < columns.size(); i++) {
-        fields.get(i).write(PageSource.next(columns.get(i), fields.get(i)), csv);
+        fields.get(i).write(PageSource.next(columns.get(i), fields.get(i)), table.row);
       }
-      csv.endRow();
+      table.endRow();
     }
   }
 }

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.binary.container.ArchiveMembers;
-import org.mesohub.format.binary.container.CsvFeed;
+import org.mesohub.format.binary.container.BinaryTable;
 import org.mesohub.format.binary.workbook.MergedRanges.Range;
 
 /**
@@ -29,7 +30,7 @@ final class SheetTable {
   private record Fill(String text, int bottom) {}
 
   private final MergedRanges merges;
-  private final CsvFeed csv;
+  private final BinaryTable table;
   private final List<Line> held = new ArrayList<>();
   private final Map<Integer, Fill> fills = new TreeMap<>();
   private final Findings notes = new Findings();
@@ -43,9 +44,9 @@ final class SheetTable {
   private int lines;
   private int width;
 
-  SheetTable(MergedRanges merges, CsvFeed csv) {
+  SheetTable(MergedRanges merges, BinaryTable table) {
     this.merges = merges;
-    this.csv = csv;
+    this.table = table;
   }
 
   /** Adds a row that has a value. */
@@ -132,22 +133,24 @@ final class SheetTable {
       return;
     }
     for (; lines < line.number() - 1; lines++) {
-      csv.endRow();
+      table.endRow();
     }
     width = Math.max(width, line.cells().size());
     for (int column = 0; column < width; column++) {
-      csv.cell(line.cell(column));
+      table.row.text(FormulaGuard.remove(line.cell(column)));
     }
-    csv.endRow();
+    table.endRow();
     lines++;
   }
 
-  /** Ends the table, unless the sheet had no values. */
-  void finish(Consumer<String> warnings) {
+  /** Ends the table, and returns its format; empty if the sheet had no values. */
+  String finish() {
     flush();
-    if (lines > 0) {
-      csv.finish();
-    }
+    return lines > 0 ? table.finish() : "";
+  }
+
+  /** Names the cells that were left out. */
+  void report(Consumer<String> warnings) {
     notes.report("cells to the right of the last heading were not stored", warnings);
     mergedValues.report("numbers merged across rows were stored in their first row only", warnings);
   }

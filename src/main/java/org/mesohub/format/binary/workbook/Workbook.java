@@ -18,7 +18,7 @@ import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.binary.container.ArchiveMembers;
-import org.mesohub.format.binary.container.CsvFeed;
+import org.mesohub.format.binary.container.BinaryTable;
 import org.mesohub.format.binary.container.Decoding;
 import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.ZipArchive;
@@ -244,14 +244,10 @@ public final class Workbook {
   private @Nullable FormatException tryRead(
       Sheet sheet, MergedRanges merges, ReaderOptions options) {
     String label = "sheet " + SheetNames.quoted(sheet);
-    ArchiveMembers.Member member =
-        sheets.open(
-            label,
-            sink ->
-                layer.openText(
-                    options, overlap.observe(sheet, withoutSheetStation(sink, options))));
+    ArchiveMembers.Member member = sheets.open(label);
+    RowSink sink = overlap.observe(sheet, withoutSheetStation(member.sink(), options));
     try (Book.Rows rows = book.rows(sheet)) {
-      var table = new SheetTable(merges, new CsvFeed(layer, book.format, member));
+      var table = new SheetTable(merges, new BinaryTable(layer, book.format, options, sink, member::refusal));
       var midnights = new Midnights();
       while (rows.next()) {
         List<String> texts = cells.of(rows.cells(), midnights);
@@ -259,7 +255,11 @@ public final class Workbook {
           table.add(rows.number(), texts);
         }
       }
-      table.finish(text -> layer.sink().warn(label + ": " + text));
+      String format = table.finish();
+      if (!format.isEmpty()) {
+        member.finish(format);
+      }
+      table.report(text -> layer.sink().warn(label + ": " + text));
     } catch (FormatException e) {
       if (!member.wasRefused() || member.hasDelivered()) {
         throw e;

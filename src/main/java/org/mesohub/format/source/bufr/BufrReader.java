@@ -1,5 +1,7 @@
 package org.mesohub.format.source.bufr;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -17,6 +19,7 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.TableCellParser;
+import org.mesohub.format.text.ArrayInput;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 
@@ -73,19 +76,17 @@ public final class BufrReader implements FormatReader {
   }
 
   @Override
-  public String format() {
+  public String read(InputStream in) throws IOException {
+    var piece = new byte[ArrayInput.PIECE_BYTES];
+    for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
+      hold(piece, count);
+      scan(false);
+    }
+    finish();
     return "bufr";
   }
 
-  @Override
-  public void feed(byte[] buf, int off, int len) {
-    for (int at = 0; at < len; at += RESERVE_STEP_BYTES / 16) {
-      hold(buf, off + at, Math.min(len - at, RESERVE_STEP_BYTES / 16));
-      scan(false);
-    }
-  }
-
-  private void hold(byte[] buf, int off, int len) {
+  private void hold(byte[] buf, int len) {
     if (len > held.length - end) {
       int capacity = (end - start + len) * 3 / 2;
       if (capacity > RESERVE_STEP_BYTES) {
@@ -95,12 +96,11 @@ public final class BufrReader implements FormatReader {
       end -= start;
       start = 0;
     }
-    System.arraycopy(buf, off, held, end, len);
+    System.arraycopy(buf, 0, held, end, len);
     end += len;
   }
 
-  @Override
-  public void finish() {
+  private void finish() {
     scan(true);
     endGap();
     filler.flush();

@@ -160,7 +160,6 @@ public final class LineProtocolReader extends LineReader {
 
   @Override
   public void finish() {
-    splitter.finish();
     readHeldApart();
     filler.flush();
   }

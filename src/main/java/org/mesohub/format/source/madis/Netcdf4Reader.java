@@ -7,12 +7,15 @@ import static org.mesohub.format.binary.netcdf.Hdf5Datasets.INDEX_ENTRY_BYTES;
 import io.jhdf.HdfFile;
 import io.jhdf.api.Dataset;
 import io.jhdf.api.Node;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.io.input.BoundedInputStream;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
@@ -37,6 +40,7 @@ public final class Netcdf4Reader extends SpoolingReader {
   private final RowSink sink;
   private final BatchFiller filler;
   private final long unpackedBytesMax;
+  private long fileBytes;
 
   public Netcdf4Reader(Layer layer) {
     super(layer, "");
@@ -47,18 +51,20 @@ public final class Netcdf4Reader extends SpoolingReader {
   }
 
   @Override
-  public void feed(byte[] buf, int off, int len) {
-    if (spool.length() + len > Integer.MAX_VALUE) {
-      throw new FormatException(
-          "the netCDF-4 file has more than 2 GiB; put it in parts or convert it to the classic"
-              + " format (nccopy -6 IN OUT)",
-          spool.length());
-    }
-    super.feed(buf, off, len);
+  public String read(InputStream in) throws IOException {
+    return super.read(
+        BoundedInputStream.builder().setInputStream(in).setMaxCount(Integer.MAX_VALUE + 1L).get());
   }
 
   @Override
   protected void read(InputSpool input) {
+    fileBytes = input.length();
+    if (fileBytes > Integer.MAX_VALUE) {
+      throw new FormatException(
+          "the netCDF-4 file has more than 2 GiB; put it in parts or convert it to the classic"
+              + " format (nccopy -6 IN OUT)",
+          fileBytes);
+    }
     ByteBuffer all = input.map();
     HdfFile hdf;
     try {
@@ -71,14 +77,14 @@ public final class Netcdf4Reader extends SpoolingReader {
       new Records(hdf).read();
       filler.flush();
     } else {
-      Hdf5Storage.readTable(hdf, spool.length(), layer);
+      Hdf5Storage.readTable(hdf, fileBytes, layer);
     }
   }
 
   private FormatException damaged(Throwable cause) {
     return new FormatException(
         "the netCDF-4 file is damaged or truncated, send the complete file: " + cause.getMessage(),
-        spool.length(),
+        fileBytes,
         cause);
   }
 
@@ -130,7 +136,7 @@ public final class Netcdf4Reader extends SpoolingReader {
         }
         if (name.equals(MadisRowParser.TIME)) {
           count = variable.records();
-          if (Math.max(1, variable.bytes()) * count > DEFLATE_RATIO_MAX * spool.length()) {
+          if (Math.max(1, variable.bytes()) * count > DEFLATE_RATIO_MAX * fileBytes) {
             throw new IllegalArgumentException(
                 "it declares %,d records, more than it can hold".formatted(count));
           }

@@ -1,5 +1,8 @@
 package org.mesohub.format.source.madis;
 
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.HashMap;
 import java.util.Map;
 import org.mesohub.format.FormatException;
@@ -8,6 +11,7 @@ import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.binary.netcdf.Header;
 import org.mesohub.format.read.BatchFiller;
+import org.mesohub.format.text.ArrayInput;
 
 /**
  * Reads netCDF classic files of MADIS as they arrive: a header, then a record for each observation.
@@ -21,40 +25,49 @@ public final class NetcdfReader implements FormatReader {
   /** Number of records; -1 if the writer did not set it. */
   private final long declared;
 
-  /** A record that spans pieces of input. */
-  private final byte[] held;
-
-  private int heldLength;
-
-  /** Offset in the file of the next byte of its data. */
-  private long offset;
-
-  private long records;
-
   /** The input begins with the first byte of the file; the header's own bytes are skipped. */
   public NetcdfReader(Header header, ReaderOptions options, RowSink sink) {
     this.filler = new BatchFiller(options, sink);
     this.layout = RecordLayout.of(header);
     this.rows = new MadisRowParser(layout.variables(), this::table, filler, sink);
     this.declared = header.records();
-    this.held = new byte[layout.recordBytes()];
   }
 
   @Override
-  public String format() {
+  public String read(InputStream input) throws IOException {
+    var in = new BufferedInputStream(input, ArrayInput.PIECE_BYTES);
+    long offset = readFixed(in);
+    var record = new byte[layout.recordBytes()];
+    for (long records = 0; declared < 0 || records < declared; offset += record.length) {
+      int length = in.readNBytes(record, 0, record.length);
+      if (length == 0 && declared < 0) {
+        break;
+      }
+      if (length < record.length) {
+        throw new FormatException(
+            "the netCDF file ends in record "
+                + (records + 1)
+                + ": it is truncated, send the complete file",
+            offset);
+      }
+      rows.record(record, 0, ++records);
+    }
+    filler.flush();
     return "madis";
   }
 
-  @Override
-  public void finish() {
-    if (heldLength > 0 || declared > records) {
-      throw new FormatException(
-          "the netCDF file ends in record "
-              + (records + 1)
-              + ": it is truncated, send the complete file",
-          offset);
+  /** Reads what precedes the records, and returns its length. */
+  private long readFixed(InputStream in) throws IOException {
+    var piece = new byte[ArrayInput.PIECE_BYTES];
+    long offset = 0;
+    int count;
+    while ((count = in.readNBytes(piece, 0, Math.clamp(layout.recordsAt() - offset, 0, piece.length))) > 0) {
+      for (RecordLayout.Fixed fixed : layout.table().values()) {
+        fixed.fill(offset, piece, 0, count);
+      }
+      offset += count;
     }
-    filler.flush();
+    return offset;
   }
 
   private ProviderTable table() {
@@ -63,39 +76,4 @@ public final class NetcdfReader implements FormatReader {
     return new ProviderTable(variables);
   }
 
-  @Override
-  public void feed(byte[] buf, int off, int len) {
-    int at = off;
-    int end = off + len;
-    if (offset < layout.recordsAt()) {
-      long skipped = Math.min(end - at, layout.recordsAt() - offset);
-      for (RecordLayout.Fixed fixed : layout.table().values()) {
-        fixed.fill(offset, buf, at, (int) skipped);
-      }
-      offset += skipped;
-      at += (int) skipped;
-    }
-    int size = held.length;
-    while (at < end && (declared < 0 || records < declared)) {
-      if (heldLength == 0 && end - at >= size) {
-        record(buf, at);
-        at += size;
-        continue;
-      }
-      int step = Math.min(end - at, size - heldLength);
-      System.arraycopy(buf, at, held, heldLength, step);
-      heldLength += step;
-      at += step;
-      if (heldLength == size) {
-        heldLength = 0;
-        record(held, 0);
-      }
-    }
-  }
-
-  private void record(byte[] buf, int at) {
-    records++;
-    offset += held.length;
-    rows.record(buf, at, records);
-  }
 }

@@ -31,7 +31,6 @@ public final class MesoWestOrCsvReader extends LineReader {
 
   @Override
   public void finish() {
-    splitter.finish();
     filler.flush();
   }
 

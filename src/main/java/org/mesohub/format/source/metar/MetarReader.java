@@ -86,7 +86,6 @@ public final class MetarReader extends LineReader {
 
   @Override
   public void finish() {
-    splitter.finish();
     parser.endReport();
     writeBlock();
     filler.flush();

@@ -18,7 +18,7 @@ import org.mesohub.format.binary.cf.CfColumn;
 import org.mesohub.format.binary.cf.CfColumns;
 import org.mesohub.format.binary.cf.CfVariable;
 import org.mesohub.format.binary.cf.ValidRange;
-import org.mesohub.format.records.TableFeed;
+import org.mesohub.format.records.NamedColumns;
 import org.mesohub.format.table.heading.CfFlags;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
@@ -39,7 +39,7 @@ final class NccsvData {
   private final List<CfColumn> columns;
   private final List<String> levels;
   private final RowSink sink;
-  private final TableFeed feed;
+  private final NamedColumns feed;
 
   NccsvData(
       Map<String, NccsvVariable> described,
@@ -79,7 +79,7 @@ final class NccsvData {
     this.columns =
         CfColumns.of(located, new CfColumns.Time(timeName, List.of(), false), mapping, sink);
     this.flags = CfColumns.flags(all, columns, mapping);
-    this.feed = new TableFeed("NCCSV", sources(mapping), line, inZone(options), sink);
+    this.feed = new NamedColumns("NCCSV", sources(mapping), line, inZone(options), sink);
   }
 
   private CfVariable described(NccsvVariable variable) {
@@ -121,11 +121,11 @@ final class NccsvData {
   }
 
   /** Names the time and the station as the table reader expects, unless a mapping names them. */
-  private List<TableFeed.Source> sources(ColumnMapping mapping) {
+  private List<NamedColumns.Source> sources(ColumnMapping mapping) {
     boolean namesStation =
         variables.stream().anyMatch(v -> KeyHeadings.STATION.contains(Heading.of(v.name).key()));
     int station = namesStation ? -1 : indexOf(v -> STATION_ROLES.contains(v.text("cf_role")));
-    List<TableFeed.Source> sources = new ArrayList<>();
+    List<NamedColumns.Source> sources = new ArrayList<>();
     for (int i = 0; i < variables.size(); i++) {
       NccsvVariable variable = variables.get(i);
       boolean isMapped =
@@ -139,15 +139,15 @@ final class NccsvData {
       String label = columns.get(i).heading(levels.get(i), 0);
       sources.add(
           label == null
-              ? new TableFeed.Source(isMapped ? variable.name : role, unit, variable.isText())
-              : new TableFeed.Source(label, "", false));
+              ? new NamedColumns.Source(isMapped ? variable.name : role, unit, variable.isText())
+              : new NamedColumns.Source(label, "", false));
     }
     return CfFlags.merged(
         sources,
         flags,
         one -> {
           String label = columns.get(one.flagged).flagsHeading(levels.get(one.flagged), 0);
-          return new TableFeed.Source(label == null ? one.heading : label, "", false);
+          return new NamedColumns.Source(label == null ? one.heading : label, "", false);
         });
   }
 

@@ -13,11 +13,10 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.binary.cf.CfVariable;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.LineReader;
-import org.mesohub.format.table.DelimitedReader;
+import org.mesohub.format.table.TableSections;
 import org.mesohub.format.table.heading.CfFlags;
 import org.mesohub.format.text.CsvFields;
 import org.mesohub.format.text.FieldText;
-import org.mesohub.format.text.LineDecoder;
 import org.mesohub.format.text.LineSplitter;
 
 /**
@@ -43,7 +42,6 @@ public final class NccsvReader extends LineReader {
   private final ReaderOptions options;
   private final char separator;
   private final CsvFields fields;
-  private final LineDecoder decoder = new LineDecoder(null);
   private final Map<String, NccsvVariable> variables = new LinkedHashMap<>();
   private Section section = Section.METADATA;
   private int keptChars;
@@ -65,17 +63,13 @@ public final class NccsvReader extends LineReader {
 
   @Override
   public String format() {
-    return isStationList ? DelimitedReader.STATION_LIST : "nccsv";
+    return isStationList ? TableSections.STATION_LIST : "nccsv";
   }
 
   @Override
   public void finish() {
-    splitter.finish();
     if (section != Section.END) {
       throw section == Section.HEADING ? onlyMetadata() : truncated();
-    }
-    if (decoder.fellBack()) {
-      sink.note("the text is not UTF-8, and was read as Windows-1252");
     }
   }
 
@@ -91,11 +85,9 @@ public final class NccsvReader extends LineReader {
   }
 
   @Override
-  public void line(byte[] raw, int off, int len, long line) {
-    byte[] decoded = decoder.decode(raw, off, len);
-    byte[] b = decoded == null ? raw : decoded;
-    int from = decoded == null ? off : 0;
-    int to = decoded == null ? off + len : decoded.length;
+  public void line(byte[] b, int off, int len, long line) {
+    int from = LineSplitter.afterMark(b, off, off + len);
+    int to = off + len;
     while (to > from && (b[to - 1] == '\r' || b[to - 1] == 0x1A)) {
       to--;
     }

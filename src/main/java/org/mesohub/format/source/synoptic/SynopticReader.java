@@ -1,9 +1,10 @@
 package org.mesohub.format.source.synoptic;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
@@ -35,9 +36,7 @@ public final class SynopticReader implements FormatReader, JsonParts.Parts {
   private final SynopticTimes times;
   private final DeferredStations deferred;
 
-  /** Null after the end of the input, so that its buffer is free for the deferred stations. */
-  private @Nullable JsonParts parts = new JsonParts(this);
-
+  private boolean isAtEnd;
   private SynopticUnits units = SynopticUnits.NONE;
   private boolean known;
   private boolean isList;
@@ -56,25 +55,15 @@ public final class SynopticReader implements FormatReader, JsonParts.Parts {
   }
 
   @Override
-  public String format() {
-    return "synoptic";
-  }
-
-  @Override
-  public void feed(byte[] buf, int off, int len) {
-    Objects.requireNonNull(parts, "the input has ended").feed(buf, off, len);
-  }
-
-  @Override
-  public void finish() {
-    if (parts != null && !parts.ended()) {
+  public String read(InputStream in) throws IOException {
+    if (!readParts(in)) {
       throw new FormatException(
           "the JSON ends too early: the file is truncated; put the complete file");
     }
     if (!known) {
       throw notSynoptic();
     }
-    parts = null;
+    isAtEnd = true;
     if (!deferred.isEmpty()) {
       deferred.replay(this);
     }
@@ -84,6 +73,14 @@ public final class SynopticReader implements FormatReader, JsonParts.Parts {
     }
     filler.flush();
     hand();
+    return "synoptic";
+  }
+
+  /** Returns whether the JSON is complete. Its buffer is then free for the deferred stations. */
+  private boolean readParts(InputStream in) throws IOException {
+    var parts = new JsonParts(this);
+    parts.read(in);
+    return parts.ended();
   }
 
   @Override
@@ -99,7 +96,7 @@ public final class SynopticReader implements FormatReader, JsonParts.Parts {
     known = true;
     switch (name) {
       case STATION -> {
-        if (parts != null && (units.isEmpty() || !deferred.isEmpty())) {
+        if (!isAtEnd && (units.isEmpty() || !deferred.isEmpty())) {
           deferred.add(json);
         } else {
           station(json);

@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.FormatReader;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.ReadSettings;
@@ -77,7 +76,7 @@ public final class TableLayouts {
   /**
    * @param notATable makes the error for an input that is no table, from its first line
    */
-  public static FormatReader reader(
+  public static DelimitedReader reader(
       ReaderOptions options, RowSink sink, Function<String, FormatException> notATable) {
     return reader(options, sink, false, notATable);
   }
@@ -85,7 +84,7 @@ public final class TableLayouts {
   /**
    * @param hasKeyedRecords see {@link TableContext#hasKeyedRecords}
    */
-  public static FormatReader reader(
+  public static DelimitedReader reader(
       ReaderOptions options,
       RowSink sink,
       boolean hasKeyedRecords,
@@ -120,7 +119,7 @@ public final class TableLayouts {
   }
 
   /** The reader of a producer's file; throws if the profile has a question for the sender. */
-  public static FormatReader reader(Profile profile, ReaderOptions options, RowSink sink) {
+  public static DelimitedReader reader(Profile profile, ReaderOptions options, RowSink sink) {
     return reader(profile, NO_CORRECTIONS, options, sink);
   }
 
@@ -128,7 +127,7 @@ public final class TableLayouts {
    * The reader of a producer's file under the sender's mapping; null if that replaces the profile,
    * as it does without {@code columns : profile}.
    */
-  public static @Nullable FormatReader corrected(
+  public static @Nullable DelimitedReader corrected(
       Supplier<@Nullable Profile> finder, ReaderOptions options, RowSink sink) {
     // Other readers have mappings that a table could not take, so the text is not parsed first.
     String text = options.hints().mapping();
@@ -151,7 +150,7 @@ public final class TableLayouts {
     return reader(profile, given, options, sink);
   }
 
-  private static FormatReader reader(
+  private static DelimitedReader reader(
       Profile profile, ColumnMapping given, ReaderOptions options, RowSink sink) {
     ColumnMapping mapping = profile.mapping();
     if (!mapping.source().question().isEmpty()) {
@@ -192,7 +191,6 @@ public final class TableLayouts {
 
   private static TableSection plain(
       TableSample sample, ColumnMapping mapping, Function<String, FormatException> notATable) {
-    sample.context().checkEncoding();
     Table table = PlainTables.find(sample);
     if (table == null) {
       throw notATable.apply(sample.rows().get(0).text());
@@ -226,7 +224,6 @@ public final class TableLayouts {
         mapping.lines().widths().isEmpty()
             ? mapped.separator()
             : Character.valueOf(LineCutter.SEPARATOR),
-        mapped.encoding(),
         mapping.lines());
   }
 }

@@ -6,6 +6,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.text.LineRules;
@@ -86,7 +88,7 @@ public record ColumnMapping(
    * @param missing words and numbers for a missing value
    * @param separator between cells; a space for any run of blanks
    * @param decimal the decimal mark
-   * @param encoding an encoding that extends ASCII
+   * @param encoding null to detect it
    * @param hasHeading whether a line names the columns
    */
   public record Settings(
@@ -98,11 +100,24 @@ public record ColumnMapping(
       @Nullable Charset encoding,
       boolean hasHeading) {}
 
+  private static final Pattern ENCODING_LINE = Pattern.compile("(?im)^[\\h\\uFEFF]*+encoding\\h*+[:=].*");
+
   private static final ColumnMapping EMPTY = parse("", List.of());
 
   /** Throws a {@code FormatException} that names the line. */
   public static ColumnMapping parse(String text) {
     return text.isEmpty() ? EMPTY : parse(text, List.of());
+  }
+
+  /** Whether the mapping of any reader has a line for the encoding, valid or not. */
+  public static boolean statesEncoding(String text) {
+    return ENCODING_LINE.matcher(text).find();
+  }
+
+  /** The encoding that the mapping of any reader states; null for none. */
+  public static @Nullable Charset encodingOf(String text) {
+    Matcher line = ENCODING_LINE.matcher(text);
+    return line.find() ? parse(line.group()).settings.encoding : null;
   }
 
   /** The mapping of some lines, followed by those of the targets. */

@@ -24,6 +24,7 @@ import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
 import org.mesohub.format.table.mapping.Target.Style;
 import org.mesohub.format.table.time.PatternTimeSyntax;
+import org.mesohub.format.text.Utf8Input;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.VariableDictionary;
@@ -49,7 +50,6 @@ final class MappingParser {
   /** The end of a target whose values cover the table's interval. */
   private static final String TABLE_INTERVAL = "/*";
 
-  private static final String ASCII_SAMPLE = "a1,\n";
 
   private static final Set<String> SETTINGS =
       Set.of(
@@ -485,26 +485,13 @@ final class MappingParser {
     };
   }
 
-  /** A character set whose lines can be split as ASCII; null for those that are detected. */
+  /** Null for those that are detected. */
   private static @Nullable Charset encoding(@Nullable String name) {
-    if (name == null || name.matches("(?i)utf-?(8|16(le|be)?)")) {
+    if (name == null || name.matches("(?i)utf-?(8|16)")) {
       return null;
     }
-    try {
-      Charset charset = Charset.forName(name);
-      if (charset.canEncode()
-          && !charset.name().matches(".*(2022|5022|JIS_X02).*")
-          && (charset.newEncoder().maxBytesPerChar() == 1
-              || Arrays.equals(
-                  ASCII_SAMPLE.getBytes(charset), ASCII_SAMPLE.getBytes(StandardCharsets.UTF_8)))) {
-        return charset;
-      }
-    } catch (IllegalArgumentException e) {
-      // Reported below.
-    }
-    throw invalid(
-        "the mapping's encoding '%s' is not supported; use one of UTF-8, windows-1252, ISO-8859-1, Shift_JIS, GBK"
-            .formatted(name));
+    return Utf8Input.named(name)
+        .orElseThrow(() -> invalid("the mapping's encoding " + Utf8Input.unknown(name)));
   }
 
   private FormatException badLine(String fault) {

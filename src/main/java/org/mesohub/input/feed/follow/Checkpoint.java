@@ -14,6 +14,7 @@ import org.mesohub.input.feed.HistoryThinning;
  * @param source its source name, which a rotation does not change
  * @param stamp the file when it was last known to have the stored prefix
  * @param steps some earlier positions and the current one; absent in files of earlier releases
+ * @param encoding in which its stored lines were read; empty while they are ASCII
  */
 record Checkpoint(
     String id,
@@ -22,7 +23,8 @@ record Checkpoint(
     String source,
     FileStat stamp,
     Position position,
-    List<Step> steps) {
+    List<Step> steps,
+    String encoding) {
 
   /**
    * A position to which the file can be rewound.
@@ -33,13 +35,18 @@ record Checkpoint(
 
   Checkpoint {
     steps = Objects.requireNonNullElse(steps, List.of());
+    encoding = Objects.requireNonNullElse(encoding, "");
+  }
+
+  Checkpoint withEncoding(String name) {
+    return new Checkpoint(id, path, origin, source, stamp, position, steps, name);
   }
 
   Checkpoint with(FileStat newStamp, Position next, long receipt) {
     var all = new ArrayList<>(steps);
     all.add(new Step(receipt, next.stored(), next.lines(), next.tableStart()));
     return new Checkpoint(
-        id, path, origin, source, newStamp, next, HistoryThinning.of(all, Step::receipt));
+        id, path, origin, source, newStamp, next, HistoryThinning.of(all, Step::receipt), encoding);
   }
 
   /** Whether an earlier release stored its lines, without a receipt. */
@@ -57,7 +64,7 @@ record Checkpoint(
     // Only the heading of the current table is known.
     if (last == null || last.tableStart != position.tableStart()) {
       Position start = Position.start(position.inherited() ? position.sample() : "");
-      return new Checkpoint(id, path, origin, source, stamp, start, List.of());
+      return new Checkpoint(id, path, origin, source, stamp, start, List.of(), "");
     }
     var earlier =
         new Position(
@@ -67,6 +74,6 @@ record Checkpoint(
             position.sample(),
             position.inherited(),
             position.longContext());
-    return new Checkpoint(id, path, origin, source, stamp, earlier, kept);
+    return new Checkpoint(id, path, origin, source, stamp, earlier, kept, encoding);
   }
 }

@@ -16,8 +16,9 @@ public interface FeedTarget {
    * @param label the file's name in messages
    * @param contextBytes length of the leading bytes that were stored before
    * @param lineShift what turns a line number of the content into one of the file
+   * @param encoding that of the file's earlier lines; empty to have it detected
    */
-  record Upload(String label, String source, Content content, int contextBytes, long lineShift) {}
+  record Upload(String label, String source, Content content, int contextBytes, long lineShift, String encoding) {}
 
   /** What became of a put. */
   enum Status {
@@ -34,9 +35,16 @@ public interface FeedTarget {
    * The result of a put.
    *
    * @param reason empty when stored
+   * @param encoding in which stored text was read; empty for ASCII
    */
-  record Outcome(Status status, String reason) {
-    public static final Outcome STORED = new Outcome(Status.STORED, "");
+  record Outcome(Status status, String reason, String encoding) {
+    public Outcome(Status status, String reason) {
+      this(status, reason, "");
+    }
+
+    public static Outcome stored(String encoding) {
+      return new Outcome(Status.STORED, "", encoding);
+    }
   }
 
   /** Puts, and waits for as long as the node is unavailable. */

@@ -84,12 +84,15 @@ record FileSender(
     Outcome outcome = put(file, piece);
     if (outcome.status() == Status.REFUSED || outcome.status() == Status.UNREADABLE) {
       Optional<Piece> other = alternative(file, at, piece);
-      if (other.isPresent() && put(file, other.get()).status() == Status.STORED) {
-        piece = other.get();
-        outcome = Outcome.STORED;
+      Outcome again = other.isPresent() ? put(file, other.get()) : outcome;
+      if (again.status() == Status.STORED) {
+        piece = other.orElseThrow();
+        outcome = again;
       }
     }
-    if (outcome.status() != Status.STORED) {
+    if (outcome.status() == Status.STORED) {
+      file.keepEncoding(outcome.encoding());
+    } else {
       if (outcome.status() != Status.UNREADABLE || !blocksReadableFile(at, piece)) {
         fail(file, outcome, now);
         return false;
@@ -152,7 +155,7 @@ record FileSender(
   private Upload upload(
       FollowedFile file, FeedTarget.Content content, int contextBytes, long lineShift) {
     return new Upload(
-        paths.name(file.path()), file.checkpoint().source(), content, contextBytes, lineShift);
+        paths.name(file.path()), file.checkpoint().source(), content, contextBytes, lineShift, file.checkpoint().encoding());
   }
 
   private void advance(FollowedFile file, Position next) {

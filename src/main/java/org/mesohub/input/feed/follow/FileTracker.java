@@ -197,7 +197,8 @@ final class FileTracker {
             renamed ? paths.name(path) : before.source(),
             stamp,
             before.position(),
-            before.steps()),
+            before.steps(),
+            before.encoding()),
         now);
     lost.remove(file);
     store.save(file.checkpoint());
@@ -225,7 +226,8 @@ final class FileTracker {
                 paths.name(path),
                 stamp,
                 Position.start(sample),
-                List.of()),
+                List.of(),
+                ""),
             now);
     placed.put(path, file);
     if (!sample.isEmpty()) {

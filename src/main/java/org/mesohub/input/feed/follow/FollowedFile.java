@@ -161,6 +161,11 @@ final class FollowedFile {
     unverified = true;
   }
 
+  /** Has all further lines read in the encoding of those that were just stored. */
+  void keepEncoding(String name) {
+    checkpoint = checkpoint.withEncoding(name);
+  }
+
   /** Records that a receipt covers the current position. */
   void cover(long receipt) {
     checkpoint = checkpoint.with(checkpoint.stamp(), position(), receipt);

@@ -102,12 +102,17 @@ final class ParseGuard extends MeteredSink {
     requireAlive();
     this.yielding = yielding;
     sliceNanos = 0;
-    clockNanos = cpuNanos.getAsLong();
+    restartClock();
     try {
       return task.get();
     } finally {
       this.yielding = null;
     }
+  }
+
+  /** Measures the CPU time of the current thread from now on. */
+  void restartClock() {
+    clockNanos = cpuNanos.getAsLong();
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.session;
 
+import java.nio.charset.Charset;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -95,6 +96,11 @@ public final class PutAnswers {
               }
 
               @Override
+              public @Nullable Charset encoding(String network, byte[] head) {
+                return store.permits(scope, network) ? recordedEncoding(network, head) : null;
+              }
+
+              @Override
               public FieldChanges fields(String network) {
                 return store.permits(scope, network)
                     ? all.records().fields(network)
@@ -105,6 +111,12 @@ public final class PutAnswers {
             store.permits(scope, network) && !options.dryRun()
                 ? all.writers().apply(network)
                 : new ColumnWriters());
+  }
+
+  private @Nullable Charset recordedEncoding(String network, byte[] head) {
+    SensorStore records = store.records();
+    String station = records.current(network).apply(options.hints().settings().station());
+    return RecordedEncoding.of(records.tables(network), station, head).orElse(null);
   }
 
   private String lines(String network, List<String> headings) {
@@ -382,7 +394,7 @@ public final class PutAnswers {
         kept.add(line.text());
       } else if (line.key().equals("zone") && !station.isEmpty() && isZoneComplete) {
         zones = Map.of(station, line.text().split("[:=]", 2)[1].strip());
-      } else if (!GivenUnits.isLine(line) && !(line.key().equals("zone") && isZoneComplete)) {
+      } else if (!GivenUnits.isLine(line) && !line.key().equals("encoding") && !(line.key().equals("zone") && isZoneComplete)) {
         findings = findings.with(PutCode.LINE_NOT_REMEMBERED.of(line.text()));
       }
     }

@@ -23,7 +23,6 @@ import org.mesohub.api.PutSession;
 import org.mesohub.format.Answers;
 import org.mesohub.format.ContractText;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.FormatReader;
 import org.mesohub.format.FormatReaders;
 import org.mesohub.format.KnownStations;
 import org.mesohub.format.ReaderOptions;
@@ -99,7 +98,7 @@ public final class StreamingPutSession implements PutSession {
   private @Nullable FormatException refusal;
 
   private @Nullable KnownStations stations;
-  private @Nullable FormatReader reader;
+  private @Nullable PulledInput file;
   private @Nullable ContractText contract;
   private String format = "";
   private Set<String> networks = Set.of();
@@ -259,6 +258,9 @@ public final class StreamingPutSession implements PutSession {
         schedule(
                 () -> {
                   read(pieces);
+                  if (file != null) {
+                    parse(file::readPieces);
+                  }
                   return pieces;
                 })
             .mapEmpty();
@@ -441,10 +443,10 @@ public final class StreamingPutSession implements PutSession {
 
   /** Releases the reader and the rows. Must not be called while a worker is parsing. */
   private void discard() {
-    if (reader != null) {
-      reader.close();
+    if (file != null) {
+      file.abandon();
     }
-    reader = null;
+    file = null;
     stations = null;
     collector.discard();
   }
@@ -458,13 +460,13 @@ public final class StreamingPutSession implements PutSession {
 
   private void readToEnd(List<Piece> remaining) {
     read(remaining);
-    if (reader != null) {
-      parse(reader::finish);
+    PulledInput input = file;
+    if (input != null) {
+      parse(() -> format = input.readToEnd());
       if (refusal != null) {
         throw refusal;
       }
-      format = reader.format();
-      reader = null; // its tables are not counted while the put waits for its commit
+      file = null; // its tables are not counted while the put waits for its commit
       if (!options.format().isEmpty() && !Profiles.yields(options.format(), format)) {
         throw ApiException.invalid(
             "the input is "
@@ -538,17 +540,17 @@ public final class StreamingPutSession implements PutSession {
       if (piece instanceof Piece.Bytes bytes) {
         digest(bytes.data(), bytes.from(), bytes.length());
         guard.received(bytes.length());
-        if (reader == null) {
-          reader = FormatReaders.detect(readerOptions(), guard);
+        if (file == null) {
+          file = new PulledInput(FormatReaders.detect(readerOptions(), guard), guard::restartClock);
           if (options.hints().settings().contextBytes() == 0) {
             earlier = shared.target.earlierReadings(options);
             earlier.forEach(one -> collector.fingerprint().compareWith(one.reading()));
           }
         }
         collector.fingerprint().add(bytes.data(), bytes.from(), bytes.length());
-        FormatReader feeding = reader;
-        parse(() -> feeding.feed(bytes.data(), bytes.from(), bytes.length()));
-        collector.reserveStations(stations == null ? 0 : stations.size());
+        if (refusal == null) {
+          file.add(bytes.data(), bytes.from(), bytes.length());
+        }
       } else if (piece instanceof Piece.Message message) {
         digest(message.data(), 0, message.data().length);
         guard.received(message.data().length);
@@ -584,6 +586,7 @@ public final class StreamingPutSession implements PutSession {
       }
       refusal = cause;
     }
+    collector.reserveStations(stations == null ? 0 : stations.size());
   }
 
   private boolean reports(FormatException cause) {

@@ -36,6 +36,11 @@ const FIELDS = {
   units: { label: "Units of the table", hint: "For all columns that state none. Single columns can be changed below." },
   "time-format": { label: "Date format", hint: "A pattern such as dd.MM.yyyy HH:mm, or epoch, or excel." },
   decimal: { label: "Decimal mark", hint: "A point or a comma.", suggest: () => [".", ","] },
+  encoding: {
+    label: "Encoding",
+    hint: "Of a text file whose letters come out wrong.",
+    suggest: () => ["windows-1250", "windows-1251", "windows-1252", "windows-1254", "Shift_JIS", "GBK", "EUC-KR"],
+  },
   "table-interval": { label: "Interval", hint: "Of a logger's averages and totals, such as 10m or 1h." },
   date: { label: "Date", hint: "Of reports without month and year, such as 2024-03-16." },
   format: { label: "Format", hint: "The name of a format or profile. Empty: detected." },

@@ -78,7 +78,7 @@ class Upload {
   previewing = Promise.resolve();
 
   form = new OptionForm((option) => {
-    if (["sheet", "format", "mapping"].includes(option)) {
+    if (["sheet", "format", "mapping", "encoding"].includes(option)) {
       this.corrections.clear();
       this.proposals.drop();
     }

@@ -18,11 +18,17 @@ import static org.mesohub.format.binary.container.Archives.zip;
 import static org.mesohub.format.binary.container.Archives.zstd;
 
 import com.github.luben.zstd.ZstdOutputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,9 +82,7 @@ class ContainersTest {
 
   private static String format(byte[] input) {
     FormatReader reader = FormatReaders.detect(ReaderOptions.DEFAULTS, new Collected());
-    reader.feed(input, 0, input.length);
-    reader.finish();
-    return reader.format();
+    return reader.read(input);
   }
 
   @Test
@@ -280,7 +284,7 @@ class ContainersTest {
   void truncation_anywhere_fails() {
     for (byte[] whole : samples()) {
       // A tar archive is complete after the first block of its end marker.
-      int complete = Math.min(whole.length, 5 * TarReader.BLOCK_BYTES);
+      int complete = Math.min(whole.length, 5 * TarFiles.BLOCK_BYTES);
       for (int length = 1; length < complete; length++) {
         byte[] cut = Arrays.copyOf(whole, length);
         assertThatThrownBy(() -> Collected.of(cut), "%d of %d bytes", length, whole.length)
@@ -303,7 +307,7 @@ class ContainersTest {
       }
     }
     byte[] archive = tar(TWO);
-    archive[2 * TarReader.BLOCK_BYTES] ^= 1;
+    archive[2 * TarFiles.BLOCK_BYTES] ^= 1;
     refused(archive, "checksum of a header");
   }
 
@@ -355,9 +359,9 @@ class ContainersTest {
             ReaderOptions.DEFAULTS,
             sink,
             inner -> FormatReaders.detect(ReaderOptions.DEFAULTS, sink),
-            FormatReaders::detect);
+            (head, options, rows) -> null);
     layer.countEntries(Layer.ENTRIES_MAX - 3);
-    assertEntriesLeft(new TarReader(layer), 3);
+    assertEntriesLeft(new TarFiles(layer), 3);
   }
 
   @Test
@@ -368,11 +372,24 @@ class ContainersTest {
 
   private static void assertEntriesLeft(FormatReader reader, int entries) {
     byte[] header = tar(files("folder/", ""));
-    for (int i = 0; i < entries; i++) {
-      reader.feed(header, 0, TarReader.BLOCK_BYTES);
-    }
-    assertThatThrownBy(() -> reader.feed(header, 0, TarReader.BLOCK_BYTES))
-        .hasMessageContaining("more than 1000000 entries");
+    int[] sent = {0};
+    var endless =
+        new SequenceInputStream(
+            Collections.enumeration(
+                new AbstractList<InputStream>() {
+                  @Override
+                  public InputStream get(int index) {
+                    sent[0]++;
+                    return new ByteArrayInputStream(header, 0, TarFiles.BLOCK_BYTES);
+                  }
+
+                  @Override
+                  public int size() {
+                    return Integer.MAX_VALUE;
+                  }
+                }));
+    assertThatThrownBy(() -> reader.read(endless)).hasMessageContaining("more than 1000000 entries");
+    assertThat(sent[0]).isEqualTo(entries + 1);
   }
 
   private static byte[] zstdWithWindow(int log, byte[] bytes) {
@@ -408,8 +425,7 @@ class ContainersTest {
                 reserved.add(bytes >> 20);
               }
             });
-    reader.feed(input, 0, input.length);
-    reader.finish();
+    reader.read(input);
 
     assertThat(all.rows()).isEqualTo(rows("A", "B"));
     assertThat(reserved).endsWith(32L + 16);
@@ -434,25 +450,31 @@ class ContainersTest {
               });
       assertThatThrownBy(
               () -> {
-                reader.feed(input, 0, input.length);
-                reader.finish();
+                reader.read(input);
               })
           .isSameAs(failure);
     }
   }
 
   @Test
-  void no_file_stays_open_after_success_failure_or_close() throws IOException {
+  void no_file_stays_open_after_success_or_failure() throws IOException {
     assumeTrue(Files.isDirectory(Path.of("/proc/self/fd")), "needs /proc");
     var noise = new byte[4_096];
     new Random(1).nextBytes(noise);
     byte[] input = gzip(tar(files("in.zip", zip(files("a", table("A"), "b.png", noise)))));
     ReaderOptions options = ReaderOptions.DEFAULTS.withTemporary(folder);
 
-    FormatReader abandoned = new DetectingReader(options, new Collected());
-    abandoned.feed(input, 0, input.length / 2);
-    assertThat(openFiles()).isOne();
-    abandoned.close();
+    var failing =
+        new InputStream() {
+          @Override
+          public int read() throws IOException {
+            assertThat(openFiles()).isOne();
+            throw new UncheckedIOException(new IOException("the sender has gone"));
+          }
+        };
+    var abandoned = new SequenceInputStream(new ByteArrayInputStream(input, 0, input.length / 2), failing);
+    assertThatThrownBy(() -> new DetectingReader(options, new Collected()).read(abandoned))
+        .hasRootCauseMessage("the sender has gone");
     assertThat(openFiles()).isZero();
 
     assertThatThrownBy(() -> Collected.of(options, r -> r.feed(input, 0, input.length / 2)))

@@ -5,16 +5,19 @@ import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.Collected;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.read.LineReader;
 
-/** The CSV that a reader of a binary table produces, and its warnings. */
+/** The cells of a binary table as CSV, and its warnings. */
 public record Converted(String csv, Collected sink) {
   public static Converted of(byte[] input, Function<Layer, FormatReader> open) {
     var text = new ByteBuilder(1_024);
-    FormatReader capture =
-        new FormatReader() {
+    var sink = new Collected();
+    LineReader capture =
+        new LineReader(sink) {
           @Override
-          public void feed(byte[] buf, int off, int len) {
-            text.append(buf, off, len);
+          public void line(byte[] b, int off, int len, long line) {
+            text.append(b, off, len);
+            text.append('\n');
           }
 
           @Override
@@ -25,16 +28,8 @@ public record Converted(String csv, Collected sink) {
             return "text";
           }
         };
-    var sink = new Collected();
     var options = new ReaderOptions(1_000, "default", 64 << 20);
-    FormatReader reader =
-        open.apply(Layer.outermost(options, sink, layer -> capture, (o, s) -> capture));
-    try {
-      reader.feed(input, 0, input.length);
-      reader.finish();
-    } finally {
-      reader.close();
-    }
+    open.apply(Layer.outermost(options, sink, layer -> capture, (head, o, s) -> capture)).read(input);
     return new Converted(text.toString(), sink);
   }
 }

@@ -188,8 +188,7 @@ class WeewxDatabaseReaderTest {
           }
         };
     var reader = FormatReaders.detect(ReaderOptions.DEFAULTS.withTemporary(folder), sink);
-    reader.feed(bytes, 0, bytes.length);
-    assertThatThrownBy(reader::finish).hasMessage("aborted after 0");
+    assertThatThrownBy(() -> reader.read(bytes)).hasMessage("aborted after 0");
   }
 
   @ParameterizedTest

@@ -93,7 +93,7 @@ class ParquetReaderTest {
             """
             a (UTC),b,c,d,e,f,g,h,i,j,k,l
             2024-05-01T12:00:00Z,2024-05-01 12:00:00,2024-05-01 12:00:01,\
-            1969-12-31 23:59:59.500000,2024-05-01,12:30:00,18.1,-18.50,-1.500,4000000000,,''=1
+            1969-12-31 23:59:59.500000,2024-05-01,12:30:00,18.1,-18.50,-1.500,4000000000,,'=1
             """);
     assertThat(converted.sink().warnings)
         .containsExactly("skipped nested or binary Parquet columns: list, pair, raw");
@@ -171,8 +171,7 @@ class ParquetReaderTest {
                   }
                 }
               });
-      reader.feed(file, 0, file.length);
-      assertThatThrownBy(reader::finish).isSameAs(failure);
+      assertThatThrownBy(() -> reader.read(file)).isSameAs(failure);
     }
   }
 }

@@ -286,7 +286,7 @@ public class WorkbookTest {
   }
 
   private static Collected read(byte[] input, String station, String sheets) {
-    var settings = new ReadSettings(station, "", "", 0, 0, false, sheets, false);
+    var settings = new ReadSettings(station, "", "", 0, 0, false, sheets, false, null);
     return Collected.of(
         ReaderOptions.DEFAULTS.withHints(SourceHints.NONE.withSettings(settings)),
         reader -> reader.feed(input, 0, input.length));

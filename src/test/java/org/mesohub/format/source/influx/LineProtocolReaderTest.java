@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.format.Collected;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.Pieces;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadSettings;
 import org.mesohub.format.ReaderOptions;
@@ -46,10 +47,10 @@ public class LineProtocolReaderTest {
     for (int at = 0; at < bytes.length; at++) {
       int cut = at;
       var sink = new Collected();
-      var reader = new LineProtocolReader(ReaderOptions.DEFAULTS, sink);
-      reader.feed(bytes, 0, cut);
-      reader.feed(bytes, cut, bytes.length - cut);
-      reader.finish();
+      var input = new Pieces();
+      input.feed(bytes, 0, cut);
+      input.feed(bytes, cut, bytes.length - cut);
+      input.readBy(new LineProtocolReader(ReaderOptions.DEFAULTS, sink));
       assertThat(sink.rows()).isEqualTo(Collected.of(SAMPLE).rows());
     }
     assertThat(Collected.of(SAMPLE).rows())

@@ -93,8 +93,7 @@ class ProviderTableTest {
         };
     byte[] file = file(3);
     FormatReader reader = FormatReaders.detect(ReaderOptions.DEFAULTS, sink);
-    reader.feed(file, 0, file.length);
-    reader.finish();
+    reader.read(file);
 
     assertThat(moves)
         .hasSize(10)

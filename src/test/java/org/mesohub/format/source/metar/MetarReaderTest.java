@@ -76,8 +76,7 @@ public class MetarReaderTest {
     var sink = new Collected();
     var reader = new MetarReader(ReaderOptions.DEFAULTS.withHints(hints), sink);
     byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-    reader.feed(bytes, 0, bytes.length);
-    reader.finish();
+    reader.read(bytes);
     return sink;
   }
 

@@ -135,8 +135,7 @@ class ReportDatesTest {
     for (int blockBytes : new int[] {10_000, 200_000, 1_000_000}) {
       var sink = new Collected();
       var reader = new MetarReader(ReaderOptions.DEFAULTS.withHints(hints), sink, blockBytes);
-      reader.feed(bytes, 0, bytes.length);
-      reader.finish();
+      reader.read(bytes);
       assertThat(keys(sink)).as("blocks of %d bytes", blockBytes).isEqualTo(expected(observed));
     }
   }

@@ -128,10 +128,7 @@ class ParseGuardTest {
     assertThatThrownBy(() ->
             read(
                 leaveAtThirdSlice,
-                () -> {
-                  reader.feed(packed.toByteArray(), 0, packed.size());
-                  reader.finish();
-                }))
+                () -> reader.read(packed.toByteArray())))
         .hasMessageContaining("cancelled");
     assertThat(yields).isEqualTo(3);
   }

@@ -485,7 +485,7 @@ class WithdrawalTest {
   private static PutOptions options(String source, boolean replace, boolean dryRun) {
     var hints =
         new PutOptions.Hints(
-            DATE, null, "", new ReadSettings("", "", "", 0, 0, replace, "", replace));
+            DATE, null, "", new ReadSettings("", "", "", 0, 0, replace, "", replace, null));
     return PutOptions.builder("somebody").source(source).dryRun(dryRun).hints(hints).build();
   }
 
@@ -534,8 +534,7 @@ class WithdrawalTest {
     FormatReader reader =
         FormatReaders.detect(options.withHints(SourceHints.NONE.withAbout(DATE)), collector);
     byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-    reader.feed(bytes, 0, bytes.length);
-    reader.finish();
+    reader.read(bytes);
     return queue("feed", collector);
   }
 

@@ -19,13 +19,13 @@ import org.mesohub.format.ReadOption;
 import org.mesohub.format.StationRecord;
 import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.table.CellKinds;
-import org.mesohub.format.table.DelimitedReader;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.NumberSyntax;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableContext;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSection;
+import org.mesohub.format.table.TableSections;
 import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
@@ -112,7 +112,7 @@ public final class StationListSection implements TableSection {
 
   @Override
   public String format() {
-    return DelimitedReader.STATION_LIST;
+    return TableSections.STATION_LIST;
   }
 
   @Override

@@ -2,7 +2,6 @@ package org.mesohub.format.table.layout.plain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.Charset;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -356,19 +355,6 @@ class KeysAndShapesTest {
                 .rows()
                 .get(0))
         .contains("air_temperature_minimum[Cel]/86400s=6");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"GBK,时间;气温(C)", "windows-1251,Время;Температура (C)", "EUC-KR,일시;기온(C)"})
-  void an_encoding_is_recognized_by_the_headings(String encoding, String headings) {
-    byte[] file =
-        ("station;" + headings + "\nS;2024-05-01T12:00Z;1.5\n").getBytes(Charset.forName(encoding));
-
-    assertThat(
-            Collected.of(ReaderOptions.DEFAULTS, reader -> reader.feed(file, 0, file.length))
-                .rows()
-                .get(0))
-        .endsWith("air_temperature[Cel]=1.5");
   }
 
   @Test

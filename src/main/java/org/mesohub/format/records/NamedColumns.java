@@ -3,34 +3,27 @@ package org.mesohub.format.records;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.ByteBuilder;
-import org.mesohub.format.CsvText;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.FormatReader;
-import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.profile.Profile;
 import org.mesohub.format.read.BatchFiller;
-import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.CellKinds;
+import org.mesohub.format.table.CellRow;
 import org.mesohub.format.table.DelimitedReader;
+import org.mesohub.format.table.TableSections;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.OwnNames;
 import org.mesohub.format.table.layout.TableLayouts;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.text.FieldText;
-import org.mesohub.format.text.LineSplitter;
 
 /**
- * Passes rows that another format has parsed to the table reader, as CSV records with their
- * original line numbers. They are thus understood like a CSV file, with its options and mappings.
+ * A table whose format names its columns and separates its cells. They are understood like those of
+ * a CSV file, with its options and mappings.
  */
-public final class TableFeed {
-  /** Cells are cut at a length that is still rejected as too long. */
-  private static final int CELL_CHARS_MAX = 2 * TableCellParser.TEXT_BYTES_MAX;
-
+public final class NamedColumns {
   /**
    * A column of the rows.
    *
@@ -39,15 +32,14 @@ public final class TableFeed {
    */
   public record Source(String name, String unit, boolean isText) {}
 
-  private final FormatReader reader;
-  private final LineSplitter.Lines records;
-  private final ByteBuilder out = new ByteBuilder(1024);
+  private final DelimitedReader reader;
+  private final CellRow row = new CellRow();
 
   /**
    * @param format names the input in messages
    * @param line where the input names its columns
    */
-  public TableFeed(
+  public NamedColumns(
       String format, List<Source> columns, long line, ReaderOptions options, RowSink sink) {
     this(format, columns, line, false, null, options, sink);
   }
@@ -56,7 +48,7 @@ public final class TableFeed {
    * @param hasKeyedRecords whether the columns are only those that some records have
    * @param profile describes the columns; null if the sender's mapping or their names do
    */
-  TableFeed(
+  NamedColumns(
       String format,
       List<Source> columns,
       long line,
@@ -67,9 +59,9 @@ public final class TableFeed {
     BatchFiller.checkColumns(columns.size() - OwnNames.KEYS.size());
     ColumnMapping mapping = ColumnMapping.parse(options.hints().mapping());
     ColumnMapping.Settings settings = mapping.settings();
-    if (settings.separator() != null || settings.encoding() != null || !settings.hasHeading()) {
+    if (settings.separator() != null || !settings.hasHeading()) {
       throw new FormatException(
-          "the mapping's separator, encoding and header do not apply to %s; remove these lines"
+          "the mapping's separator and header do not apply to %s; remove these lines"
               .formatted(format));
     }
     List<String> names = columns.stream().map(Source::name).toList();
@@ -77,9 +69,6 @@ public final class TableFeed {
         profile == null
             ? TableLayouts.reader(options, sink, hasKeyedRecords, first -> noTable(format, names))
             : TableLayouts.reader(profile, options, sink);
-    this.records = (LineSplitter.Lines) reader;
-    out.append("sep=,");
-    send(line);
     row(names, line);
     boolean hasOwnKeys =
         names.containsAll(OwnNames.KEYS)
@@ -113,20 +102,9 @@ public final class TableFeed {
 
   /** Passes a row; an empty cell is absent. */
   public void row(List<String> cells, long line) {
-    for (int i = 0; i < cells.size(); i++) {
-      String cell = cells.get(i);
-      String text = cell.length() > CELL_CHARS_MAX ? cell.substring(0, CELL_CHARS_MAX) : cell;
-      if (i > 0) {
-        out.append(',');
-      }
-      out.append(CsvText.field(FormulaGuard.isGuarded(text) ? "'" + text : text));
-    }
-    send(line);
-  }
-
-  private void send(long line) {
-    records.line(out.array(), 0, out.size(), line);
-    out.clear();
+    row.clear();
+    cells.forEach(row::text);
+    reader.cells(row, line);
   }
 
   public void finish() {
@@ -135,6 +113,6 @@ public final class TableFeed {
 
   /** Whether the rows describe stations; known at the latest after {@link #finish}. */
   public boolean isStationList() {
-    return reader.format().equals(DelimitedReader.STATION_LIST);
+    return reader.format().equals(TableSections.STATION_LIST);
   }
 }

@@ -1,0 +1,136 @@
+package org.mesohub.format.text;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.commons.io.input.ReaderInputStream;
+import org.apache.commons.lang3.ArrayUtils;
+import org.jspecify.annotations.Nullable;
+import org.mozilla.universalchardet.UniversalDetector;
+
+/**
+ * A text in UTF-8, whichever encoding its bytes have. One encoding holds for the whole text. It is
+ * chosen at the first character beyond ASCII, which may be anywhere.
+ */
+public final class Utf8Input extends ArrayInput {
+  private static final Charset WESTERN = Charset.forName("windows-1252");
+
+  /** The detector sees so many bytes before and after that character. */
+  private static final int BYTES_BEFORE = 256;
+
+  private static final int BYTES_AFTER = 4 << 10;
+
+  private final InputStream in;
+  private final @Nullable Charset stated;
+  private final Function<byte[], @Nullable Charset> known;
+  private byte[] head = {};
+  private InputStream text = InputStream.nullInputStream();
+  private @Nullable Charset encoding;
+
+  /**
+   * @param stated yields only to a byte order mark; null if the sender has stated none
+   * @param known the encoding of a text that is not UTF-8 and begins with some bytes; null to have
+   *     it detected
+   */
+  public Utf8Input(
+      InputStream in, @Nullable Charset stated, Function<byte[], @Nullable Charset> known) {
+    this.in = in;
+    this.stated = stated;
+    this.known = known;
+  }
+
+  /** Empty for null, and for a name that Java does not know. */
+  public static Optional<Charset> named(@Nullable String name) {
+    return Optional.ofNullable(name).map(given -> Charset.forName(given, null));
+  }
+
+  /** The end of the message for a name that is not {@link #named}. */
+  public static String unknown(String name) {
+    return "%s is not supported; use a name such as UTF-8, windows-1250, ISO-8859-1, Shift_JIS or GBK"
+        .formatted(FieldText.quote(name));
+  }
+
+  /** A short text as a whole. */
+  public static byte[] of(byte[] text) {
+    try {
+      return new Utf8Input(new ByteArrayInputStream(text), null, head -> null).readAllBytes();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Null while none is stated and the text so far is ASCII. */
+  public @Nullable Charset encoding() {
+    return encoding;
+  }
+
+  @Override
+  protected int readSome(byte[] into, int off, int len) throws IOException {
+    int count = text.read(into, off, len);
+    if (count >= 0 || encoding != null) {
+      return count;
+    }
+    // Whole blocks, so that the choice does not depend on how the input arrives.
+    byte[] block = in.readNBytes(PIECE_BYTES);
+    head = head.length == 0 ? block : head;
+    if (stated == null && LineSplitter.isAscii(block, 0, block.length)) {
+      text = new ByteArrayInputStream(block);
+    } else {
+      byte[] ahead = ArrayUtils.addAll(block, in.readNBytes(BYTES_AFTER));
+      encoding = choose(ahead);
+      text = transcoded(rewound(ahead, in), encoding);
+    }
+    return text.read(into, off, len);
+  }
+
+  private Charset choose(byte[] bytes) throws IOException {
+    Charset marked = named(UniversalDetector.detectCharsetFromBOM(head)).orElse(null);
+    if (marked != null) {
+      return marked;
+    }
+    if (stated != null) {
+      return stated;
+    }
+    int first = 0;
+    while (bytes[first] >= 0) {
+      first++;
+    }
+    // The detector takes some UTF-8, such as "ºC", for Thai.
+    if (isUtf8Line(bytes, first)) {
+      return UTF_8;
+    }
+    Charset found = known.apply(head);
+    if (found == null) {
+      int from = Math.max(0, first - BYTES_BEFORE);
+      var sample = new ByteArrayInputStream(bytes, from, first + BYTES_AFTER - from);
+      found = named(UniversalDetector.detectCharset(sample)).orElse(null);
+    }
+    return Objects.requireNonNullElse(found, WESTERN);
+  }
+
+  private static boolean isUtf8Line(byte[] bytes, int from) {
+    int end = LineSplitter.indexOf(bytes, from, bytes.length, (byte) '\n');
+    var line = ByteBuffer.wrap(bytes, from, (end < 0 ? bytes.length : end + 1) - from);
+    boolean isLast = bytes.length < PIECE_BYTES + BYTES_AFTER;
+    return !UTF_8.newDecoder().decode(line, CharBuffer.allocate(line.remaining()), isLast).isError();
+  }
+
+  private static InputStream transcoded(InputStream bytes, Charset encoding) throws IOException {
+    return encoding.equals(UTF_8)
+        ? bytes
+        : ReaderInputStream.builder()
+            .setReader(new InputStreamReader(bytes, encoding))
+            .setCharset(UTF_8)
+            .get();
+  }
+}
