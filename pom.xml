@@ -76,14 +76,19 @@
     <flatbuffers.version>25.2.10</flatbuffers.version>
     <jhdf.version>0.13.0</jhdf.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <commons-io.version>2.22.0</commons-io.version>
     <chardet.version>2.5.2</chardet.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
+    <commons-collections.version>4.6.0</commons-collections.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <commons-lang.version>3.22.0</commons-lang.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <httpclient.version>5.7</httpclient.version>
     <xz.version>1.13</xz.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <aalto.version>1.5.0</aalto.version>
+    <poi.version>6.0.0</poi.version>
+    <!-- The version of log4j-api that POI uses. -->
+    <log4j.version>2.26.1</log4j.version>
     <parquet.version>1.18.2</parquet.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.18.1</micrometer.version>
@@ -255,14 +260,24 @@
         <version>${guava.version}</version>
       </dependency>
       <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.apache.commons</groupId>
-        <artifactId>commons-lang3</artifactId>
-        <version>${commons-lang.version}</version>
+        <artifactId>commons-collections4</artifactId>
+        <version>${commons-collections.version}</version>
       </dependency>
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
         <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons-lang.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
@@ -545,6 +560,11 @@
       <version>${aalto.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.apache.poi</groupId>
+      <artifactId>poi</artifactId>
+      <version>${poi.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.apache.parquet</groupId>
       <artifactId>parquet-column</artifactId>
       <version>${parquet.version}</version>
@@ -589,6 +609,13 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <version>${logback.version}</version>
+    </dependency>
+    <!-- Passes the log of POI to SLF4J. -->
+    <dependency>
+      <groupId>org.apache.logging.log4j</groupId>
+      <artifactId>log4j-to-slf4j</artifactId>
+      <version>${log4j.version}</version>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>

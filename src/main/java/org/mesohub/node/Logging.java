@@ -111,6 +111,8 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context.getLogger("net.rubyeye.xmemcached").setLevel(Level.OFF);
     context.getLogger("com.google.code.yanf4j").setLevel(Level.OFF);
     context.getLogger("remoting").setLevel(Level.OFF);
+    // The refusal of a damaged workbook goes to its sender.
+    context.getLogger("org.apache.poi").setLevel(Level.OFF);
     // Caffeine logs a stack trace for every failed chunk load; the reader reports the cause.
     CACHE_LOADS.setLevel(java.util.logging.Level.OFF);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;

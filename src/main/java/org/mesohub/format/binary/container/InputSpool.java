@@ -79,7 +79,7 @@ public final class InputSpool implements AutoCloseable {
     }
   }
 
-  FileChannel channel() {
+  public FileChannel channel() {
     return file;
   }
 

@@ -61,6 +61,11 @@ public final class XlsFile {
     return record(0x203, row, column, style, value);
   }
 
+  /** A formula in the first row, without tokens: its result and its flags. */
+  static byte[] formula(int column, int style, Object... fields) {
+    return record(6, 0, column, style, bytes(fields), 0L, 0);
+  }
+
   /** A row of texts and plain numbers. */
   static byte[] row(int row, Object... cells) {
     var records = new Object[cells.length];
@@ -125,6 +130,7 @@ public final class XlsFile {
     ByteBuffer file = ByteBuffer.allocate((last + 2) * SECTOR).order(LITTLE_ENDIAN);
     file.putLong(0xE11AB1A1E011CFD0L).putShort(30, (short) 9).putInt(44, fats);
     file.putInt(48, directory).putInt(60, directory + 1).putInt(68, fats).putInt(72, difats);
+    file.putInt(64, 1);
     for (int i = 0; i < fats; i++) {
       int beyond = i - 109;
       file.putInt(
@@ -144,8 +150,9 @@ public final class XlsFile {
       file.putInt((directory + 2) * SECTOR + 4 * i, (i + 1) * 64 < content.length ? i + 1 : END);
     }
     int root = (directory + 1) * SECTOR;
-    file.put(root + 68, bytes(-1L, -1L, 1L)).putInt(root + 116, isMini ? last : END);
-    file.put(root + 128, name.getBytes(UTF_16LE)).put(root + 196, bytes(-1L, -1L, -1L));
+    file.put(root + 64, bytes(0, 5, -1L, -1L, 1L)).putInt(root + 116, isMini ? last : END);
+    file.putInt(root + 120, isMini ? count * SECTOR : 0).put(root + 128, name.getBytes(UTF_16LE));
+    file.put(root + 192, bytes(2 * name.length() + 2, 2, -1L, -1L, -1L));
     return file.putInt(root + 244, isMini ? 0 : last).putInt(root + 248, content.length).array();
   }
 }

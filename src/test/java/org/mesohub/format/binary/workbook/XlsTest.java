@@ -12,13 +12,17 @@ import static org.mesohub.format.binary.workbook.XlsFile.TIME;
 import static org.mesohub.format.binary.workbook.XlsFile.bof;
 import static org.mesohub.format.binary.workbook.XlsFile.bytes;
 import static org.mesohub.format.binary.workbook.XlsFile.compound;
+import static org.mesohub.format.binary.workbook.XlsFile.formula;
 import static org.mesohub.format.binary.workbook.XlsFile.number;
 import static org.mesohub.format.binary.workbook.XlsFile.record;
 import static org.mesohub.format.binary.workbook.XlsFile.row;
 import static org.mesohub.format.binary.workbook.XlsFile.sheet;
 import static org.mesohub.format.binary.workbook.XlsFile.stream;
 
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.Charset;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -27,6 +31,7 @@ import org.mesohub.format.Collected;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.binary.container.Archives;
 import org.mesohub.format.binary.container.Converted;
+import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.workbook.XlsFile.Sheet;
 
 class XlsTest {
@@ -50,14 +55,14 @@ class XlsTest {
           record(0xFD, 0, 5, 0, 2L),
           record(0x205, 0, 6, 0, '\1', '\0'),
           record(0x205, 0, 7, 0, '\7', '\1'),
-          record(6, 0, 8, DATE_TIME, 45_413.5, 0),
-          record(6, 0, 9, 0, 0L, 0, -1, 0),
+          formula(8, DATE_TIME, 45_413.5, 0),
+          formula(9, 0, 0L, 0, -1, 0),
           record(0x4BC),
           record(0x207, 2, "NW"),
-          record(6, 0, 10, 0, 1, 0L, -1, 0),
-          record(6, 0, 11, 0, 2, 7L, -1, 0),
-          record(6, 0, 12, 0, 3, 0L, -1, 0),
-          record(6, 0, 13, 0, 0.0, 2));
+          formula(10, 0, 1, 0L, -1, 0),
+          formula(11, 0, 2, 7L, -1, 0),
+          formula(12, 0, 3, 0L, -1, 0),
+          formula(13, 0, 0.0, 2));
 
   private static Converted convert(byte[] globals, Object... records) {
     return Converted.of(XlsFile.of(globals, new Sheet("S", bytes(records))), XlsReader::new);
@@ -84,12 +89,12 @@ class XlsTest {
 
   @Test
   void formulas_that_were_never_calculated_are_reported() {
-    for (byte[] formula : List.of(record(6, 0, 0, 0, 0.0, 3), record(6, 0, 0, 0, 3, 0L, -1, 0))) {
+    for (byte[] formula : List.of(formula(0, 0, 0.0, 3), formula(0, 0, 3, 0L, -1, 0))) {
       Converted converted = convert(NONE, formula, number(0, 1, 0, 1));
       assertThat(converted.csv()).isEqualTo(",1\n");
       assertThat(converted.sink().warnings).singleElement().asString().contains("never calculated");
     }
-    assertThat(convert(NONE, record(6, 0, 0, 0, 0.0, 0)).csv()).isEqualTo("0\n");
+    assertThat(convert(NONE, formula(0, 0, 0.0, 0)).csv()).isEqualTo("0\n");
   }
 
   @Test
@@ -137,6 +142,41 @@ class XlsTest {
     assertThat(Collected.of(stream).rows()).isEqualTo(FIRST);
     assertThat(Collected.of(bytes(bof(BIFF8, 0x10), sheet("", "A").records(), EOF)).rows())
         .isEqualTo(FIRST);
+  }
+
+  @Test
+  void texts_may_lack_flags_or_repeat_them_in_a_continuation() {
+    byte[] strings = bytes(record(0xFC, 2L, 2L, 2, '\10', 1, 'a'), record(0x3C, '\10', 'b', 0L, 0));
+    assertThat(convert(strings, record(0xFD, 0, 0, 0, 1L), record(0xFD, 0, 1, 0, 0L)).csv())
+        .isEqualTo(",ab\n");
+  }
+
+  @Test
+  void the_directory_is_held_in_reserved_memory() {
+    var file =
+        ByteBuffer.wrap(
+                compound(
+                    "Workbook", bytes(stream(BIFF8, NONE, sheet("S", "A")), new byte[1 << 20])))
+            .order(ByteOrder.LITTLE_ENDIAN);
+    // The directory goes on in the sectors of the content.
+    file.putInt(512 + 4 * file.getInt(48), file.capacity() / 512 - 2);
+    List<Layer> layers = new ArrayList<>();
+    Converted.of(
+        file.array(),
+        layer -> {
+          layers.add(layer);
+          return new XlsReader(layer);
+        });
+    assertThat(layers.getFirst().reserved()).isGreaterThan(8 << 20);
+  }
+
+  @Test
+  void loops_in_the_directory_are_refused() {
+    var file = ByteBuffer.wrap(XlsFile.oneObservation("A")).order(ByteOrder.LITTLE_ENDIAN);
+    int directory = file.getInt(48);
+    ByteBuffer ownSibling = ByteBuffer.wrap(file.array().clone()).order(file.order());
+    refused(ownSibling.putInt((directory + 1) * 512 + 196, 1).array(), "directory is invalid");
+    refused(file.putInt(512 + 4 * directory, directory).array(), "directory is invalid");
   }
 
   @Test
