@@ -1,7 +1,6 @@
 package org.mesohub.format;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.mesohub.observation.ColumnVector;

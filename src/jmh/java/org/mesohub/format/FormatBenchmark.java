@@ -31,7 +31,6 @@ public class FormatBenchmark {
   /** Rows of the files, cut to this number. */
   static final int ROWS = 20_000;
 
-
   private byte[] mesowest = new byte[0];
   private byte[] csv = new byte[0];
   private final List<ObservationBatch> batches = new ArrayList<>();

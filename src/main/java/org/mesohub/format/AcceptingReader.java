@@ -61,7 +61,8 @@ final class AcceptingReader implements FormatReader {
     contradictions.clear();
     try {
       // Without the known stations, which serve one reader.
-      new AskingReader(answered().withDefaultNetwork(options.defaultNetwork()), new Trial()).read(metered(spool));
+      new AskingReader(answered().withDefaultNetwork(options.defaultNetwork()), new Trial())
+          .read(metered(spool));
       return List.of();
     } catch (FormatException e) {
       List<Question> proposed =

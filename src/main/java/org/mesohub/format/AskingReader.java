@@ -72,5 +72,4 @@ final class AskingReader extends ForwardingSink implements FormatReader {
               String.valueOf(e.getMessage()), List.copyOf(questions), e.table());
     }
   }
-
 }

@@ -44,17 +44,41 @@ public record ReadSettings(
 
   public ReadSettings withStation(String id) {
     return new ReadSettings(
-        id, timeFormat, decimal, intervalSeconds, contextBytes, replace, sheets, replaceAll, encoding);
+        id,
+        timeFormat,
+        decimal,
+        intervalSeconds,
+        contextBytes,
+        replace,
+        sheets,
+        replaceAll,
+        encoding);
   }
 
   public ReadSettings withTimeFormat(String pattern) {
     return new ReadSettings(
-        station, pattern, decimal, intervalSeconds, contextBytes, replace, sheets, replaceAll, encoding);
+        station,
+        pattern,
+        decimal,
+        intervalSeconds,
+        contextBytes,
+        replace,
+        sheets,
+        replaceAll,
+        encoding);
   }
 
   public ReadSettings withDecimal(String mark) {
     return new ReadSettings(
-        station, timeFormat, mark, intervalSeconds, contextBytes, replace, sheets, replaceAll, encoding);
+        station,
+        timeFormat,
+        mark,
+        intervalSeconds,
+        contextBytes,
+        replace,
+        sheets,
+        replaceAll,
+        encoding);
   }
 
   public ReadSettings withInterval(int seconds) {
@@ -64,6 +88,14 @@ public record ReadSettings(
 
   public ReadSettings withContextBytes(long bytes) {
     return new ReadSettings(
-        station, timeFormat, decimal, intervalSeconds, bytes, replace, sheets, replaceAll, encoding);
+        station,
+        timeFormat,
+        decimal,
+        intervalSeconds,
+        bytes,
+        replace,
+        sheets,
+        replaceAll,
+        encoding);
   }
 }

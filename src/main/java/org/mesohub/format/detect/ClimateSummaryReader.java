@@ -67,7 +67,8 @@ final class ClimateSummaryReader extends LineReader {
             TableLayouts.reader(
                 options,
                 sink,
-                first -> new FormatException("the monthly summary has no day with values")), sink)
+                first -> new FormatException("the monthly summary has no day with values")),
+            sink)
         : null;
   }
 

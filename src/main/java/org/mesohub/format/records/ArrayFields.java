@@ -47,9 +47,7 @@ final class ArrayFields {
           if (!value.isString() && value.text().startsWith("[") && !isMapped.test(name)) {
             var leaves = new JsonRecord(row.line);
             byte[] b = value.text().getBytes(StandardCharsets.UTF_8);
-            JsonParts.sequence(
-                    (any, json) -> leaves.addLeaves(name, 1, json))
-                .feed(b, 0, b.length);
+            JsonParts.sequence((any, json) -> leaves.addLeaves(name, 1, json)).feed(b, 0, b.length);
             expand(name, leaves, row, isMapped, sink);
           }
         });

@@ -117,5 +117,4 @@ public final class JsonReaders {
     return new FormatException(
         "the JSON has more data after its end: put each response as a separate file");
   }
-
 }

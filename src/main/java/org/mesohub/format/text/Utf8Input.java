@@ -122,7 +122,10 @@ public final class Utf8Input extends ArrayInput {
     int end = LineSplitter.indexOf(bytes, from, bytes.length, (byte) '\n');
     var line = ByteBuffer.wrap(bytes, from, (end < 0 ? bytes.length : end + 1) - from);
     boolean isLast = bytes.length < PIECE_BYTES + BYTES_AFTER;
-    return !UTF_8.newDecoder().decode(line, CharBuffer.allocate(line.remaining()), isLast).isError();
+    return !UTF_8
+        .newDecoder()
+        .decode(line, CharBuffer.allocate(line.remaining()), isLast)
+        .isError();
   }
 
   private static InputStream transcoded(InputStream bytes, Charset encoding) throws IOException {

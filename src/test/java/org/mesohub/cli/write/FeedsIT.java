@@ -8,11 +8,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -228,6 +230,67 @@ class FeedsIT {
       assertThat(files).containsExactly(file);
     }
     assertThat(home.resolve(".local/state/mesohub/follow")).isNotEmptyDirectory();
+  }
+
+  private Path write(String name, String encoding, String text) throws IOException {
+    return Files.writeString(
+        folder.resolve(name),
+        text,
+        Charset.forName(encoding),
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND);
+  }
+
+  private static String polish(String station, int hour) {
+    return "station;time;Temp (°C);Ciśnienie (hPa)\n%s;2024-07-01T%d:00Z;21,5;1001\n"
+        .formatted(station, hour);
+  }
+
+  @Test
+  void laterFilesOfATableAreReadInItsStatedEncoding() throws IOException {
+    Path first = write("1.csv", "windows-1250", polish("Łódź", 12));
+    Path second = write("2.csv", "windows-1250", polish("Łódź", 13));
+    Path saved = write("3.csv", "UTF-8", polish("Łódź", 14));
+    Path other =
+        write("4.csv", "windows-1252", "station;time;temp_c\nTromsø;2024-07-01T12:00Z;9\n");
+
+    assertThat(run("put", first.toString(), "--network", "pl", "--encoding", "cp1250"))
+        .as(printed())
+        .isZero();
+    for (Path later : List.of(second, saved, other)) {
+      assertThat(run("put", later.toString(), "--network", "pl")).as(printed()).isZero();
+    }
+
+    assertThat(stored("Łódź")).hasSize(3);
+    assertThat(stored("Tromsø")).hasSize(1);
+    assertThat(printed())
+        .contains("2.csv: read the text as windows-1250", "3.csv: read the text as UTF-8");
+    assertThat(run("put", first.toString(), "--encoding", "Klingon")).isNotZero();
+    assertThat(printed()).contains("'Klingon' is not supported");
+  }
+
+  @Test
+  void aFollowedFileKeepsItsEncoding() throws IOException {
+    Path mapping =
+        Files.writeString(
+            home.resolve("a.map"), "station = s\ntime = t\nair_temperature[Cel] = x\n");
+    String[] watch = {
+      "watch",
+      "--follow",
+      "--once",
+      "--mapping",
+      mapping.toString(),
+      folder.toString(),
+      "--encoding",
+      "windows-1250"
+    };
+
+    write("a.csv", "windows-1250", "s,t,x\nŚwinoujście,2024-07-01T12:00Z,1\n");
+    assertThat(run(watch)).as(printed()).isZero();
+    write("a.csv", "windows-1250", "Świnoujście,2024-07-01T13:00Z,2\n");
+    assertThat(run(Arrays.copyOf(watch, watch.length - 2))).as(printed()).isZero();
+
+    assertThat(stored("Świnoujście")).hasSize(2);
   }
 
   @Test

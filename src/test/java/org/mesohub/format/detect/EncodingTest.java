@@ -29,7 +29,9 @@ class EncodingTest {
   private static String table(String heading, String station, int rows) {
     var text = new StringBuilder("station;time;" + heading + "\r\n");
     for (int row = 0; row < rows; row++) {
-      text.append("%s;%s;%d.5\r\n".formatted(station, Instant.ofEpochSecond(1_700_000_000L + 600L * row), row % 20));
+      text.append(
+          "%s;%s;%d.5\r\n"
+              .formatted(station, Instant.ofEpochSecond(1_700_000_000L + 600L * row), row % 20));
     }
     return text.toString();
   }
@@ -63,7 +65,8 @@ class EncodingTest {
       String text = table(heading, station, count);
       assertThat(rows(text)).hasSize(count).allMatch(row -> row.contains("/" + station + " "));
       for (String name : List.of("windows-1252", "UTF-8", "UTF-16LE", "UTF-16BE")) {
-        byte[] file = ((name.contains("16") ? "\uFEFF" : "") + text).getBytes(Charset.forName(name));
+        byte[] file =
+            ((name.contains("16") ? "\uFEFF" : "") + text).getBytes(Charset.forName(name));
         Collected all = read(file, null, 1_001);
 
         assertThat(all.rows()).as(name).isEqualTo(rows(text));
@@ -129,6 +132,7 @@ class EncodingTest {
 
   @Test
   void ascii_has_no_encoding_to_report() {
-    assertThat(Collected.of(table("temp_c", "A", 1)).notes).noneMatch(note -> note.contains("text as"));
+    assertThat(Collected.of(table("temp_c", "A", 1)).notes)
+        .noneMatch(note -> note.contains("text as"));
   }
 }

@@ -54,7 +54,8 @@ public final class CompressedReader implements FormatReader {
     protected int readSome(byte[] into, int off, int len) throws IOException {
       while (true) {
         int count =
-            decode(into, off, position < delivered ? Math.clamp(delivered - position, 1, len) : len);
+            decode(
+                into, off, position < delivered ? Math.clamp(delivered - position, 1, len) : len);
         if (count < 0) {
           return -1;
         }

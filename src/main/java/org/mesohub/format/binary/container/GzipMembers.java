@@ -45,8 +45,10 @@ final class GzipMembers extends ArrayInput {
       long at = source.offset();
       throw new FormatException(
           e instanceof EOFException || source.isExhausted
-              ? "gzip data ends unexpectedly at byte %d: the file is truncated, send the complete file".formatted(at)
-              : "gzip data are corrupt near byte %d (%s): send the file again".formatted(at, e.getMessage()),
+              ? "gzip data ends unexpectedly at byte %d: the file is truncated, send the complete file"
+                  .formatted(at)
+              : "gzip data are corrupt near byte %d (%s): send the file again"
+                  .formatted(at, e.getMessage()),
           at,
           e);
     }

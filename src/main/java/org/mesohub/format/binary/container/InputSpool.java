@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.text.ArrayInput;
 
 /**
- * A temporary file for input that needs random access or is read again. It is unlinked when
- * it is opened, so its space is freed when it is closed or collected, or the process ends.
+ * A temporary file for input that needs random access or is read again. It is unlinked when it is
+ * opened, so its space is freed when it is closed or collected, or the process ends.
  *
  * <p>A failure of the disk is an {@link UncheckedIOException}; a checked exception means that the
  * content refers to bytes that it does not have.

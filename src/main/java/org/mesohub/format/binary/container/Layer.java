@@ -42,9 +42,7 @@ public final class Layer {
     long unpacked;
     long entries;
 
-    Shared(
-        Function<Layer, FormatReader> detector,
-        LineFormats lineFormats) {
+    Shared(Function<Layer, FormatReader> detector, LineFormats lineFormats) {
       this.detector = detector;
       this.lineFormats = lineFormats;
     }

@@ -138,7 +138,8 @@ public final class TarFiles implements FormatReader {
         throw unsupported(new TarArchiveEntry(header).getName());
       }
       if (EXTENSION_TYPES.indexOf(type) >= 0) {
-        long bytes = BLOCK_BYTES + Math.min(new TarArchiveEntry(header).getSize(), Integer.MAX_VALUE);
+        long bytes =
+            BLOCK_BYTES + Math.min(new TarArchiveEntry(header).getSize(), Integer.MAX_VALUE);
         extensionBytes += bytes;
         globalBytes += type == TarConstants.LF_PAX_GLOBAL_EXTENDED_HEADER ? bytes : 0;
         if (extensionBytes > EXTENSION_BYTES_MAX) {

@@ -23,8 +23,8 @@ import org.sqlite.SQLiteLimits;
 import org.sqlite.SQLiteOpenMode;
 
 /**
- * Reads the archive table of weewx's SQLite database, and then its daily extremes. The file
- * is untrusted, so no expression of its schema is evaluated.
+ * Reads the archive table of weewx's SQLite database, and then its daily extremes. The file is
+ * untrusted, so no expression of its schema is evaluated.
  */
 @Internal
 public final class WeewxDatabaseReader extends SpoolingReader {

@@ -49,7 +49,9 @@ public final class ParquetReader extends SpoolingReader {
           .warn("skipped nested or binary Parquet columns: " + String.join(", ", schema.skipped()));
     }
     var table = new BinaryTable(layer, "Parquet", options(schema), layer.sink());
-    schema.fields().forEach(field -> table.row.text(BinaryTable.heading(field.name(), field.units())));
+    schema
+        .fields()
+        .forEach(field -> table.row.text(BinaryTable.heading(field.name(), field.units())));
     table.endRow();
     long footerBytes = layer.reserved();
     long rows = 0;

@@ -247,7 +247,9 @@ public final class Workbook {
     ArchiveMembers.Member member = sheets.open(label);
     RowSink sink = overlap.observe(sheet, withoutSheetStation(member.sink(), options));
     try (Book.Rows rows = book.rows(sheet)) {
-      var table = new SheetTable(merges, new BinaryTable(layer, book.format, options, sink, member::refusal));
+      var table =
+          new SheetTable(
+              merges, new BinaryTable(layer, book.format, options, sink, member::refusal));
       var midnights = new Midnights();
       while (rows.next()) {
         List<String> texts = cells.of(rows.cells(), midnights);

@@ -61,7 +61,9 @@ public final class NetcdfReader implements FormatReader {
     var piece = new byte[ArrayInput.PIECE_BYTES];
     long offset = 0;
     int count;
-    while ((count = in.readNBytes(piece, 0, Math.clamp(layout.recordsAt() - offset, 0, piece.length))) > 0) {
+    while ((count =
+            in.readNBytes(piece, 0, Math.clamp(layout.recordsAt() - offset, 0, piece.length)))
+        > 0) {
       for (RecordLayout.Fixed fixed : layout.table().values()) {
         fixed.fill(offset, piece, 0, count);
       }
@@ -75,5 +77,4 @@ public final class NetcdfReader implements FormatReader {
     layout.table().forEach((name, fixed) -> variables.put(name, fixed.variable()));
     return new ProviderTable(variables);
   }
-
 }

@@ -100,7 +100,8 @@ public record ColumnMapping(
       @Nullable Charset encoding,
       boolean hasHeading) {}
 
-  private static final Pattern ENCODING_LINE = Pattern.compile("(?im)^[\\h\\uFEFF]*+encoding\\h*+[:=].*");
+  private static final Pattern ENCODING_LINE =
+      Pattern.compile("(?im)^[\\h\\uFEFF]*+encoding\\h*+[:=].*");
 
   private static final ColumnMapping EMPTY = parse("", List.of());
 

@@ -2,7 +2,6 @@ package org.mesohub.format.table.mapping;
 
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,7 +48,6 @@ final class MappingParser {
 
   /** The end of a target whose values cover the table's interval. */
   private static final String TABLE_INTERVAL = "/*";
-
 
   private static final Set<String> SETTINGS =
       Set.of(

@@ -18,7 +18,13 @@ public interface FeedTarget {
    * @param lineShift what turns a line number of the content into one of the file
    * @param encoding that of the file's earlier lines; empty to have it detected
    */
-  record Upload(String label, String source, Content content, int contextBytes, long lineShift, String encoding) {}
+  record Upload(
+      String label,
+      String source,
+      Content content,
+      int contextBytes,
+      long lineShift,
+      String encoding) {}
 
   /** What became of a put. */
   enum Status {

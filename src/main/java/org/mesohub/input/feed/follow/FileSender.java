@@ -155,7 +155,12 @@ record FileSender(
   private Upload upload(
       FollowedFile file, FeedTarget.Content content, int contextBytes, long lineShift) {
     return new Upload(
-        paths.name(file.path()), file.checkpoint().source(), content, contextBytes, lineShift, file.checkpoint().encoding());
+        paths.name(file.path()),
+        file.checkpoint().source(),
+        content,
+        contextBytes,
+        lineShift,
+        file.checkpoint().encoding());
   }
 
   private void advance(FollowedFile file, Position next) {

@@ -394,7 +394,9 @@ public final class PutAnswers {
         kept.add(line.text());
       } else if (line.key().equals("zone") && !station.isEmpty() && isZoneComplete) {
         zones = Map.of(station, line.text().split("[:=]", 2)[1].strip());
-      } else if (!GivenUnits.isLine(line) && !line.key().equals("encoding") && !(line.key().equals("zone") && isZoneComplete)) {
+      } else if (!GivenUnits.isLine(line)
+          && !line.key().equals("encoding")
+          && !(line.key().equals("zone") && isZoneComplete)) {
         findings = findings.with(PutCode.LINE_NOT_REMEMBERED.of(line.text()));
       }
     }

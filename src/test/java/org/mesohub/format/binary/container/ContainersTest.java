@@ -388,7 +388,8 @@ class ContainersTest {
                     return Integer.MAX_VALUE;
                   }
                 }));
-    assertThatThrownBy(() -> reader.read(endless)).hasMessageContaining("more than 1000000 entries");
+    assertThatThrownBy(() -> reader.read(endless))
+        .hasMessageContaining("more than 1000000 entries");
     assertThat(sent[0]).isEqualTo(entries + 1);
   }
 
@@ -472,7 +473,8 @@ class ContainersTest {
             throw new UncheckedIOException(new IOException("the sender has gone"));
           }
         };
-    var abandoned = new SequenceInputStream(new ByteArrayInputStream(input, 0, input.length / 2), failing);
+    var abandoned =
+        new SequenceInputStream(new ByteArrayInputStream(input, 0, input.length / 2), failing);
     assertThatThrownBy(() -> new DetectingReader(options, new Collected()).read(abandoned))
         .hasRootCauseMessage("the sender has gone");
     assertThat(openFiles()).isZero();

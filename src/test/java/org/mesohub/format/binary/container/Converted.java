@@ -29,7 +29,8 @@ public record Converted(String csv, Collected sink) {
           }
         };
     var options = new ReaderOptions(1_000, "default", 64 << 20);
-    open.apply(Layer.outermost(options, sink, layer -> capture, (head, o, s) -> capture)).read(input);
+    open.apply(Layer.outermost(options, sink, layer -> capture, (head, o, s) -> capture))
+        .read(input);
     return new Converted(text.toString(), sink);
   }
 }

@@ -55,7 +55,8 @@ public class Netcdf4ReaderTest {
     byte[] whole = file();
     ReaderOptions options = ReaderOptions.DEFAULTS.withTemporary(folder);
     FormatReader left = FormatReaders.detect(options, new Collected());
-    assertThatThrownBy(() -> left.read(Arrays.copyOf(whole, 1_000))).isInstanceOf(FormatException.class);
+    assertThatThrownBy(() -> left.read(Arrays.copyOf(whole, 1_000)))
+        .isInstanceOf(FormatException.class);
     assertThat(folder).isEmptyDirectory();
     assertThat(Collected.of(options, reader -> reader.feed(whole, 0, whole.length)).rows())
         .hasSize(5);

@@ -25,9 +25,6 @@ final class ReadingDestination implements FeedTarget {
   Runnable afterStoring = () -> {};
   int largestBytes;
 
-  /** What it reports for the next puts. */
-  String encoding = "";
-
   @Override
   public Outcome put(Upload upload) throws IOException {
     uploads.add(upload);
@@ -48,7 +45,7 @@ final class ReadingDestination implements FeedTarget {
     rows.addAll(read.rows());
     read.rejects.forEach(reject -> rejectedLines.add(reject.line() + upload.lineShift()));
     afterStoring.run();
-    return Outcome.stored(encoding);
+    return Outcome.stored("");
   }
 
   @Override

@@ -125,10 +125,7 @@ class ParseGuardTest {
             guard.cancel();
           }
         };
-    assertThatThrownBy(() ->
-            read(
-                leaveAtThirdSlice,
-                () -> reader.read(packed.toByteArray())))
+    assertThatThrownBy(() -> read(leaveAtThirdSlice, () -> reader.read(packed.toByteArray())))
         .hasMessageContaining("cancelled");
     assertThat(yields).isEqualTo(3);
   }

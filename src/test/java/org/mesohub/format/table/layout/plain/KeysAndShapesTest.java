@@ -12,9 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.Resources;
-import org.mesohub.format.Collected;
 import org.mesohub.format.Question;
-import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.TextInput;
 import org.mesohub.format.table.time.TimeSpellings;
 
