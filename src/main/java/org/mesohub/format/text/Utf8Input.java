@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -34,6 +35,7 @@ public final class Utf8Input extends ArrayInput {
   private final @Nullable Charset stated;
   private final Function<byte[], @Nullable Charset> known;
   private byte[] head = {};
+  private byte[] block = {};
   private InputStream text = InputStream.nullInputStream();
   private @Nullable Charset encoding;
 
@@ -80,17 +82,25 @@ public final class Utf8Input extends ArrayInput {
     if (count >= 0 || encoding != null) {
       return count;
     }
-    // Whole blocks, so that the choice does not depend on how the input arrives.
-    byte[] block = in.readNBytes(PIECE_BYTES);
-    head = head.length == 0 ? block : head;
-    if (stated == null && LineSplitter.isAscii(block, 0, block.length)) {
-      text = new ByteArrayInputStream(block);
+    int length = nextBlock();
+    if (stated == null && LineSplitter.isAscii(block, 0, length)) {
+      text = new ByteArrayInputStream(block, 0, length);
     } else {
-      byte[] ahead = ArrayUtils.addAll(block, in.readNBytes(BYTES_AFTER));
+      byte[] ahead = ArrayUtils.addAll(Arrays.copyOf(block, length), in.readNBytes(BYTES_AFTER));
       encoding = choose(ahead);
       text = transcoded(rewound(ahead, in), encoding);
     }
     return text.read(into, off, len);
+  }
+
+  /** Blocks are read whole, so that the choice does not depend on how the input arrives. */
+  private int nextBlock() throws IOException {
+    if (head.length > 0) {
+      return in.readNBytes(block, 0, block.length);
+    }
+    head = in.readNBytes(PIECE_BYTES);
+    block = head.clone();
+    return block.length;
   }
 
   private Charset choose(byte[] bytes) throws IOException {
