@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.mesohub.format.binary.container.InputSpool;
-import org.mesohub.format.text.ArrayInput;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.notice.PutCode;
 

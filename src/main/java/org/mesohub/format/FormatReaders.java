@@ -1,5 +1,6 @@
 package org.mesohub.format;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.mesohub.format.detect.AdjustedCheck;
@@ -8,6 +9,8 @@ import org.mesohub.format.detect.DetectingReader;
 import org.mesohub.format.detect.OptionCheck;
 import org.mesohub.format.detect.OwnNameCheck;
 import org.mesohub.format.source.campbell.LoggerColumns;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
 
@@ -40,6 +43,11 @@ public final class FormatReaders {
         options,
         new AdjustedCheck(new OwnNameCheck(sink)),
         checked -> new DetectingReader(options, checked));
+  }
+
+  /** Whether the rows of a table with some headings name their networks. */
+  public static boolean namesNetworks(List<String> headings) {
+    return headings.stream().map(name -> Heading.of(name).key()).anyMatch(KeyHeadings.NETWORK::contains);
   }
 
   /**

@@ -13,7 +13,7 @@ public interface Recall {
   /** Subject of the setting for the order of day and month, which is no line of a mapping. */
   String DATE_ORDER = "#dates";
 
-  /** Subject of the setting for the encoding of a text that is not UTF-8. */
+  /** Subject of the setting for the encoding that a sender has stated. */
   String ENCODING = "#encoding";
 
   /** Before the name of a logger's table: subject of the setting for its interval in seconds. */

@@ -39,7 +39,12 @@ public interface SensorRecords {
     return FieldChanges.NONE;
   }
 
-  /** The encoding of earlier files of the table that a text begins with; null for none. */
+  /**
+   * The encoding that was stated for earlier files of the table that a text begins with; null for
+   * none.
+   *
+   * @param network that of rows which name none
+   */
   default @Nullable Charset encoding(String network, byte[] head) {
     return null;
   }

@@ -3,11 +3,11 @@ package org.mesohub.format.detect;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import org.mesohub.format.ArrayInput;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.binary.container.Layer;
-import org.mesohub.format.text.ArrayInput;
 
 /**
  * A reader that detects the format: the first bytes identify a container or a binary format, and

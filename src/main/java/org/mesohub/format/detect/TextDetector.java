@@ -6,6 +6,7 @@ import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.HashMap;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.ArrayInput;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReadOption;
@@ -19,7 +20,6 @@ import org.mesohub.format.read.LineReader;
 import org.mesohub.format.records.IsdRecordReader;
 import org.mesohub.format.table.layout.TableLayouts;
 import org.mesohub.format.table.mapping.ColumnMapping;
-import org.mesohub.format.text.ArrayInput;
 import org.mesohub.format.text.LineSplitter;
 import org.mesohub.format.text.Utf8Input;
 import org.mesohub.observation.notice.PutCode;
@@ -47,7 +47,8 @@ final class TextDetector implements FormatReader {
 
   @Override
   public String read(InputStream in) throws IOException {
-    var text = new Utf8Input(in, statedEncoding(), this::knownEncoding);
+    Charset stated = statedEncoding();
+    var text = new Utf8Input(in, stated, this::knownEncoding);
     byte[] marked = text.readNBytes(HEAD_BYTES);
     if (marked.length == 0) {
       throw new FormatException(PutCode.FORMAT_UNKNOWN.of("input is empty"));
@@ -59,7 +60,9 @@ final class TextDetector implements FormatReader {
       replaceCr(head, 0, head.length);
       rest = withLineFeeds(text);
     }
-    RowSink rows = recording(text);
+    // A followed file's later pieces state what was detected in its first, which is no answer.
+    boolean isAnswer = options.hints().settings().contextBytes() == 0;
+    RowSink rows = stated != null && isAnswer ? recording(stated) : sink;
     FormatReader known = ofProducer(head, options, rows);
     FormatReader reader = known == null ? FormatDetector.reader(head, options, rows) : known;
     try {
@@ -72,17 +75,13 @@ final class TextDetector implements FormatReader {
     }
   }
 
-  /** Has the encoding recorded with each table, so that later files of it are read alike. */
-  private RowSink recording(Utf8Input text) {
+  /** Has a stated encoding recorded with each table, so that later files of it are read alike. */
+  private RowSink recording(Charset stated) {
     return new ForwardingSink(sink) {
       @Override
       public void sensors(TableSensors table) {
         var settings = new HashMap<>(table.settings());
-        Charset used = text.encoding();
-        // The encodings of Unicode are recognized in each file.
-        if (used != null && !used.name().startsWith("UTF-")) {
-          settings.put(Recall.ENCODING, used.name());
-        }
+        settings.put(Recall.ENCODING, stated.name());
         super.sensors(new TableSensors(table.table(), table.sensors(), settings, table.recalled()));
       }
     };

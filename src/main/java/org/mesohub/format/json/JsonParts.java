@@ -13,8 +13,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.BitSet;
+import org.mesohub.format.ArrayInput;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.text.ArrayInput;
 import org.mesohub.format.text.FieldText;
 
 /**

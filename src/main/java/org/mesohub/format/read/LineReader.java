@@ -2,9 +2,9 @@ package org.mesohub.format.read;
 
 import java.io.IOException;
 import java.io.InputStream;
+import org.mesohub.format.ArrayInput;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.text.ArrayInput;
 import org.mesohub.format.text.LineSplitter;
 
 /** The base of readers that take their input line by line, and reject lines that are too long. */

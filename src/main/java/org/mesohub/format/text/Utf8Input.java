@@ -12,11 +12,12 @@ import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import org.apache.commons.io.input.ReaderInputStream;
 import org.apache.commons.lang3.ArrayUtils;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.ArrayInput;
+import org.mesohub.format.Encodings;
 import org.mozilla.universalchardet.UniversalDetector;
 
 /**
@@ -49,17 +50,6 @@ public final class Utf8Input extends ArrayInput {
     this.in = in;
     this.stated = stated;
     this.known = known;
-  }
-
-  /** Empty for null, and for a name that Java does not know. */
-  public static Optional<Charset> named(@Nullable String name) {
-    return Optional.ofNullable(name).map(given -> Charset.forName(given, null));
-  }
-
-  /** The end of the message for a name that is not {@link #named}. */
-  public static String unknown(String name) {
-    return "%s is not supported; use a name such as UTF-8, windows-1250, ISO-8859-1, Shift_JIS or GBK"
-        .formatted(FieldText.quote(name));
   }
 
   /** A short text as a whole. */
@@ -104,7 +94,7 @@ public final class Utf8Input extends ArrayInput {
   }
 
   private Charset choose(byte[] bytes) throws IOException {
-    Charset marked = named(UniversalDetector.detectCharsetFromBOM(head)).orElse(null);
+    Charset marked = Encodings.named(UniversalDetector.detectCharsetFromBOM(head)).orElse(null);
     if (marked != null) {
       return marked;
     }
@@ -123,7 +113,7 @@ public final class Utf8Input extends ArrayInput {
     if (found == null) {
       int from = Math.max(0, first - BYTES_BEFORE);
       var sample = new ByteArrayInputStream(bytes, from, first + BYTES_AFTER - from);
-      found = named(UniversalDetector.detectCharset(sample)).orElse(null);
+      found = Encodings.named(UniversalDetector.detectCharset(sample)).orElse(null);
     }
     return Objects.requireNonNullElse(found, WESTERN);
   }

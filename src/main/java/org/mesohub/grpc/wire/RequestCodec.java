@@ -17,8 +17,8 @@ import org.mesohub.api.RangeCodec;
 import org.mesohub.api.Right;
 import org.mesohub.api.StationSearch;
 import org.mesohub.format.Answers.Mode;
+import org.mesohub.format.Encodings;
 import org.mesohub.format.ReadSettings;
-import org.mesohub.format.text.Utf8Input;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeExpression;
@@ -368,8 +368,8 @@ public final class RequestCodec {
   }
 
   private static Charset encoding(String name) {
-    return Utf8Input.named(name)
-        .orElseThrow(() -> invalid("header.encoding: " + Utf8Input.unknown(name)));
+    return Encodings.named(name)
+        .orElseThrow(() -> invalid("header.encoding: " + Encodings.unknown(name)));
   }
 
   public static PutOptions.@Nullable Token token(String field, PutToken token) {

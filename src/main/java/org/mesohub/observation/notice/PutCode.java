@@ -169,6 +169,8 @@ public enum PutCode implements Code {
       "read the text as {encoding}",
       Remedy.of(
           "if letters are wrong, pass --encoding", "if letters are wrong, set the “Encoding”")),
+  ENCODING_REMEMBERED(
+      Severity.NOTE, "{encoding} was stated for an earlier file with these headings", Remedy.NONE),
   TIMES_READ_AS_UTC(
       Severity.WARNING,
       "times without an offset were read as UTC",

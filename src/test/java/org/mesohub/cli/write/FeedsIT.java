@@ -270,6 +270,35 @@ class FeedsIT {
   }
 
   @Test
+  void anEncodingIsRememberedInTheNetworkThatTheRowsName() throws IOException {
+    String table = "network,station,time,temp_c\n%s,%s,2024-07-01T%d:00Z,1\n";
+    Path first = write("1.csv", "windows-1250", table.formatted("hu", "Győr", 12));
+    Path second = write("2.csv", "windows-1250", table.formatted("hu", "Győr", 13));
+    Path other = write("3.csv", "windows-1252", table.formatted("ee", "Võru", 12));
+
+    assertThat(run("put", first.toString(), "--encoding", "windows-1250")).as(printed()).isZero();
+    assertThat(run("put", second.toString(), other.toString())).as(printed()).isZero();
+
+    assertThat(stored("Győr")).hasSize(2);
+    assertThat(stored("Võru")).hasSize(1);
+    assertThat(printed()).contains("windows-1250 was stated for an earlier file");
+  }
+
+  @Test
+  void aDetectedEncodingIsNotRemembered() throws IOException {
+    String table = "station,time,temp_c\n%s,2024-07-01T12:00Z,1\n";
+    Path first = write("1.csv", "windows-1251", table.formatted("Новосибирск"));
+    Path second = write("2.csv", "windows-1252", table.formatted("Besançon"));
+
+    for (Path file : List.of(first, second)) {
+      assertThat(run("put", file.toString(), "--network", "mixed")).as(printed()).isZero();
+    }
+
+    assertThat(stored("Новосибирск")).hasSize(1);
+    assertThat(stored("Besançon")).hasSize(1);
+  }
+
+  @Test
   void aFollowedFileKeepsItsEncoding() throws IOException {
     Path mapping =
         Files.writeString(

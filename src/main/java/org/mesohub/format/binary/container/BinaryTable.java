@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.ArrayInput;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.CsvText;
 import org.mesohub.format.FormatException;
@@ -12,7 +13,6 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.read.LineReader;
 import org.mesohub.format.table.CellRow;
 import org.mesohub.format.table.DelimitedReader;
-import org.mesohub.format.text.ArrayInput;
 import org.mesohub.format.text.LineSplitter;
 
 /**

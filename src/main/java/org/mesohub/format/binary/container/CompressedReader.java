@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.function.Supplier;
 import org.apache.commons.io.input.CloseShieldInputStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.ArrayInput;
 import org.mesohub.format.FormatReader;
-import org.mesohub.format.text.ArrayInput;
 
 /** Decompresses an input for another reader. At most the compressed bytes reach the disk. */
 public final class CompressedReader implements FormatReader {

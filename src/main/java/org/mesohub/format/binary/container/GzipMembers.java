@@ -7,8 +7,8 @@ import java.io.InputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 import org.apache.commons.io.input.BoundedInputStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.ArrayInput;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.text.ArrayInput;
 
 /**
  * The content of concatenated gzip members. The library reads one at a time, because it would

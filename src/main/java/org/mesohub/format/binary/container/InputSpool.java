@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.text.ArrayInput;
+import org.mesohub.format.ArrayInput;
 
 /**
  * A temporary file for input that needs random access or is read again. It is unlinked when it is

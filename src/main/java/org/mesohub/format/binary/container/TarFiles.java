@@ -9,9 +9,9 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.archivers.tar.TarUtils;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.ArrayInput;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
-import org.mesohub.format.text.ArrayInput;
 
 /** Reads the files of a tar archive as it arrives. */
 public final class TarFiles implements FormatReader {

@@ -9,8 +9,8 @@ import java.util.zip.CRC32;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.archivers.zip.ZipMethod;
+import org.mesohub.format.ArrayInput;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.text.ArrayInput;
 
 /** A spooled zip archive whose entries are verified and counted as they are read. */
 public final class ZipArchive {

@@ -6,12 +6,12 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import org.apache.commons.lang3.ArrayUtils;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.ArrayInput;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.binary.container.Layer;
-import org.mesohub.format.text.ArrayInput;
 
 /**
  * Parses the header of a classic netCDF file and chooses its reader: a file with a CF time

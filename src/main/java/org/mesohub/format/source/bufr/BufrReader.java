@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.mesohub.format.ArrayInput;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReadOption;
@@ -19,7 +20,6 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.TableCellParser;
-import org.mesohub.format.text.ArrayInput;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 

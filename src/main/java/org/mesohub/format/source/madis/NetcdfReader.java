@@ -5,13 +5,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
 import java.util.Map;
+import org.mesohub.format.ArrayInput;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.binary.netcdf.Header;
 import org.mesohub.format.read.BatchFiller;
-import org.mesohub.format.text.ArrayInput;
 
 /**
  * Reads netCDF classic files of MADIS as they arrive: a header, then a record for each observation.

@@ -17,13 +17,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.Encodings;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.MappedVariables;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
 import org.mesohub.format.table.mapping.Target.Style;
 import org.mesohub.format.table.time.PatternTimeSyntax;
-import org.mesohub.format.text.Utf8Input;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.VariableDictionary;
@@ -488,8 +488,8 @@ final class MappingParser {
     if (name == null || name.matches("(?i)utf-?(8|16)")) {
       return null;
     }
-    return Utf8Input.named(name)
-        .orElseThrow(() -> invalid("the mapping's encoding " + Utf8Input.unknown(name)));
+    return Encodings.named(name)
+        .orElseThrow(() -> invalid("the mapping's encoding " + Encodings.unknown(name)));
   }
 
   private FormatException badLine(String fault) {

@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.ArrayInput;
 import org.mesohub.format.FormatReader;
-import org.mesohub.format.text.ArrayInput;
 
 /**
  * Lets a reader pull an input that arrives in pieces. The reader runs only while a call of this

@@ -97,7 +97,7 @@ public final class PutAnswers {
 
               @Override
               public @Nullable Charset encoding(String network, byte[] head) {
-                return store.permits(scope, network) ? recordedEncoding(network, head) : null;
+                return recordedEncoding(network, head);
               }
 
               @Override
@@ -114,9 +114,17 @@ public final class PutAnswers {
   }
 
   private @Nullable Charset recordedEncoding(String network, byte[] head) {
-    SensorStore records = store.records();
-    String station = records.current(network).apply(options.hints().settings().station());
-    return RecordedEncoding.of(records.tables(network), station, head).orElse(null);
+    var recorded =
+        new RecordedEncoding(
+            store.records(),
+            name -> store.permits(options.scope(), name),
+            network,
+            options.hints().settings().station());
+    Charset found = recorded.of(head).orElse(null);
+    if (found != null) {
+      collector.note(PutCode.ENCODING_REMEMBERED.of(found.name()));
+    }
+    return found;
   }
 
   private String lines(String network, List<String> headings) {

@@ -7,52 +7,66 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.mesohub.api.settings.RecordedTable;
+import org.mesohub.api.settings.SensorStore;
+import org.mesohub.format.Encodings;
+import org.mesohub.format.FormatReaders;
 import org.mesohub.format.Recall;
-import org.mesohub.format.text.Utf8Input;
 
 /**
- * Finds the encoding in which earlier files of a table were read. Records are found by their
- * headings, which depend on the encoding, so each table's own is tried.
+ * Finds the encoding that was stated for earlier files of a table. Records are found by their
+ * headings and network, which depend on the encoding, so each table's own is tried.
+ *
+ * @param permitted the networks whose records the put may use
+ * @param network that of rows which name none
+ * @param station likewise; empty for none
  */
-final class RecordedEncoding {
-  private static final Pattern WORD = Pattern.compile("\\p{L}+");
-
-  private record Candidate(List<String> words, Charset encoding) {}
-
-  private RecordedEncoding() {}
+record RecordedEncoding(
+    SensorStore records, Predicate<String> permitted, String network, String station) {
+  private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+");
 
   /**
-   * That of the table with the most words in its headings, among those whose words are all in the
-   * head of a text.
-   *
-   * @param station the put's, by its present id; empty if the rows name their stations
+   * @param words those that a text of the table has
    */
-  static Optional<Charset> of(List<RecordedTable> tables, String station, byte[] head) {
-    Map<Charset, String> texts = new HashMap<>();
-    return tables.stream()
-        .flatMap(table ->
-            Utf8Input.named(table.latestSetting(Recall.ENCODING, station))
-                .map(encoding -> new Candidate(words(table), encoding))
-                .stream())
-        .filter(one -> {
-          String text = texts.computeIfAbsent(one.encoding, in -> folded(new String(head, in)));
-          return one.words.stream().allMatch(text::contains);
-        })
+  private record Candidate(Set<String> words, Charset encoding) {}
+
+  /** That of the table with the most words, among those whose words are all in a text's head. */
+  Optional<Charset> of(byte[] head) {
+    Map<Charset, Set<String>> texts = new HashMap<>();
+    return records.tables().stream()
+        .flatMap(table -> candidate(table).stream())
+        .filter(one ->
+            texts
+                .computeIfAbsent(one.encoding, in -> words(new String(head, in)))
+                .containsAll(one.words))
         .max(Comparator.comparingInt(one -> one.words.size()))
         .map(Candidate::encoding);
   }
 
-  private static List<String> words(RecordedTable table) {
-    return WORD.matcher(folded(String.join(" ", table.answer().getHeadingsList())))
-        .results()
-        .map(MatchResult::group)
-        .toList();
+  private Optional<Candidate> candidate(RecordedTable table) {
+    String own = records.network(table);
+    List<String> headings = table.answer().getHeadingsList();
+    boolean isDefault = own.equals(network);
+    if (!permitted.test(own) || !(isDefault || FormatReaders.namesNetworks(headings))) {
+      return Optional.empty();
+    }
+    return Encodings.named(
+            table.latestSetting(Recall.ENCODING, records.current(own).apply(station)))
+        // The encodings of Unicode are recognized in each file.
+        .filter(encoding -> !encoding.name().startsWith("UTF-"))
+        .map(encoding ->
+            new Candidate(words(String.join(" ", headings) + " " + (isDefault ? "" : own)), encoding));
   }
 
-  private static String folded(String text) {
-    return text.toLowerCase(Locale.ROOT);
+  private static Set<String> words(String text) {
+    return WORD.matcher(text.toLowerCase(Locale.ROOT))
+        .results()
+        .map(MatchResult::group)
+        .collect(Collectors.toSet());
   }
 }

@@ -1,4 +1,4 @@
-package org.mesohub.format.text;
+package org.mesohub.format;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
