@@ -271,7 +271,10 @@ class ManualIT {
   private void runInEmptyFolder(String name, List<Step> steps) throws Exception {
     var all = new ArrayList<>(steps);
     // The pages start hundreds of commands, so the launcher's class archives pay off.
-    all.add(0, new Step("export PATH=\"$PWD/deploy:$PATH\" XDG_CACHE_HOME=$PWD/tmp; cd \"$(mktemp -d)\"", ""));
+    all.add(
+        0,
+        new Step(
+            "export PATH=\"$PWD/deploy:$PATH\" XDG_CACHE_HOME=$PWD/tmp; cd \"$(mktemp -d)\"", ""));
     execute(name, all);
   }
 

@@ -47,7 +47,9 @@ public final class FormatReaders {
 
   /** Whether the rows of a table with some headings name their networks. */
   public static boolean namesNetworks(List<String> headings) {
-    return headings.stream().map(name -> Heading.of(name).key()).anyMatch(KeyHeadings.NETWORK::contains);
+    return headings.stream()
+        .map(name -> Heading.of(name).key())
+        .anyMatch(KeyHeadings.NETWORK::contains);
   }
 
   /**

@@ -16,7 +16,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.ArrayInput;
 
 /**
  * A compact set of days and networks whose rows are not held by this cluster alone, because some

@@ -3,6 +3,7 @@ package org.mesohub.cli.write;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.Set;
 import java.util.UUID;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
@@ -21,6 +22,8 @@ import org.mesohub.proto.v1.PutToken;
 /** Puts a follower's pieces to a node and prints the results. */
 final class FollowDestination implements FeedTarget {
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+  private static final Set<String> ENCODING_CODES =
+      Set.of(PutCode.ENCODING_USED.id(), PutCode.ENCODING_GUESSED.id());
 
   /** Ends a poll because the store has lost earlier puts. */
   static final class PutsLost extends RuntimeException {
@@ -97,7 +100,7 @@ final class FollowDestination implements FeedTarget {
 
   private static String encoding(PutResponse done) {
     return done.getTypedNoticesList().stream()
-        .filter(notice -> notice.getCode().equals(PutCode.ENCODING_USED.id()))
+        .filter(notice -> ENCODING_CODES.contains(notice.getCode()))
         .map(notice -> notice.getArguments(0).getText())
         .findFirst()
         .orElse("");

@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
-import org.mesohub.format.ArrayInput;
 
 /** Estimates a file's rows per byte from its beginning; for progress display, never for results. */
 final class RowEstimate {

@@ -16,7 +16,6 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnnouncedNetwork;
-import org.mesohub.format.ArrayInput;
 import org.mesohub.support.disk.DurableFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

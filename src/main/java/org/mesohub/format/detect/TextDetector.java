@@ -70,7 +70,8 @@ final class TextDetector implements FormatReader {
     } finally {
       Charset used = text.encoding();
       if (used != null) {
-        sink.note(PutCode.ENCODING_USED.of(used.name()));
+        PutCode code = text.isGuessed() ? PutCode.ENCODING_GUESSED : PutCode.ENCODING_USED;
+        sink.note(code.of(used.name()));
       }
     }
   }

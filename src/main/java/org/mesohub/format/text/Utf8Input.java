@@ -39,6 +39,7 @@ public final class Utf8Input extends ArrayInput {
   private byte[] block = {};
   private InputStream text = InputStream.nullInputStream();
   private @Nullable Charset encoding;
+  private boolean isGuessed;
 
   /**
    * @param stated yields only to a byte order mark; null if the sender has stated none
@@ -64,6 +65,11 @@ public final class Utf8Input extends ArrayInput {
   /** Null while none is stated and the text so far is ASCII. */
   public @Nullable Charset encoding() {
     return encoding;
+  }
+
+  /** Whether the encoding rests only on the frequencies of the letters. */
+  public boolean isGuessed() {
+    return isGuessed;
   }
 
   @Override
@@ -111,6 +117,7 @@ public final class Utf8Input extends ArrayInput {
     }
     Charset found = known.apply(head);
     if (found == null) {
+      isGuessed = true;
       int from = Math.max(0, first - BYTES_BEFORE);
       var sample = new ByteArrayInputStream(bytes, from, first + BYTES_AFTER - from);
       found = Encodings.named(UniversalDetector.detectCharset(sample)).orElse(null);

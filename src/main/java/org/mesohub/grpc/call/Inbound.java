@@ -13,7 +13,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.ArrayInput;
 import org.mesohub.grpc.wire.MessageBytes;
 import org.mesohub.grpc.wire.Messages;
 

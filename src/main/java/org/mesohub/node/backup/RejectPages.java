@@ -17,7 +17,6 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
-import org.mesohub.format.ArrayInput;
 import org.mesohub.proto.v1.Reject;
 import org.mesohub.proto.v1.RejectsResponse;
 import org.mesohub.query.local.Blocking;

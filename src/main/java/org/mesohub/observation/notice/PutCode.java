@@ -164,7 +164,8 @@ public enum PutCode implements Code {
       Remedy.of(
           "nothing was stored: get the rows with --raw (&.raw=true; raw=1 in /v2), or remove the mark to store them where no adjustment applies",
           "upload values that were downloaded without adjustments")),
-  ENCODING_USED(
+  ENCODING_USED(Severity.NOTE, "read the text as {encoding}", Remedy.NONE),
+  ENCODING_GUESSED(
       Severity.NOTE,
       "read the text as {encoding}",
       Remedy.of(

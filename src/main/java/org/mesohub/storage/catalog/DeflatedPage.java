@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
-import org.mesohub.format.ArrayInput;
 import org.mesohub.storage.segment.CorruptChunkException;
 
 /** Pages of what the catalogue keeps in the store: deflated protobuf. */

@@ -44,7 +44,6 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.mesohub.format.ArrayInput;
 
 /**
  * A cluster's certificate authority: signs the certificates with which its nodes prove themselves

@@ -25,7 +25,6 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.ArrayInput;
 
 /**
  * How another cluster is known by its certificates: those that its authority signed, or the one

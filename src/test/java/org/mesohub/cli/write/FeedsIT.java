@@ -323,6 +323,20 @@ class FeedsIT {
   }
 
   @Test
+  void aFollowedFileStatesTheEncodingThatWasGuessedForItsFirstLines() throws IOException {
+    Path file = write("a.csv", "windows-1251", HEADING + row("Казань", 0, "1"));
+    assertThat(run("watch", "--follow", "--once", file.toString())).as(printed()).isZero();
+    assertThat(printed()).contains("read the text as windows-1251; if letters are wrong");
+
+    printed.reset();
+    write("a.csv", "windows-1251", row("Уфа", 1, "2"));
+    assertThat(run("watch", "--follow", "--once", file.toString())).as(printed()).isZero();
+
+    assertThat(stored("Уфа")).hasSize(1);
+    assertThat(printed()).contains("read the text as windows-1251").doesNotContain("if letters");
+  }
+
+  @Test
   void followingRetriesWithTheSameTokenAndWarnsOnce() throws Exception {
     Path file = Files.writeString(folder.resolve("a.csv"), HEADING + row("A", 0, "1"));
     fake.putAnswer = PutResponse.newBuilder().setStored(1).addWarnings("assumed so").build();

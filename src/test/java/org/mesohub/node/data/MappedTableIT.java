@@ -47,7 +47,7 @@ class MappedTableIT {
               Map.of("MESOHUB_NODE", "127.0.0.1:" + node.port()));
       String[] put = {"put", "--mapping", mapping.toString(), table.toString()};
       assertThat(Cli.run(put, console)).as("%s", err).isZero();
-      assertThat(err.toString()).isEmpty();
+      assertThat(err.toString()).isEqualTo("mesohub: " + table + ": read the text as UTF-8\n");
 
       assertThat(
               get(

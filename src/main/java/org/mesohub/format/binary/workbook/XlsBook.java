@@ -33,7 +33,6 @@ import org.apache.poi.util.LittleEndian;
 import org.apache.poi.util.LittleEndianByteArrayInputStream;
 import org.apache.poi.util.RecordFormatException;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.ArrayInput;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.workbook.MergedRanges.Range;

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.mesohub.format.ArrayInput;
 import org.mesohub.input.feed.follow.FeedTarget.Outcome;
 import org.mesohub.input.feed.follow.FeedTarget.Status;
 import org.mesohub.input.feed.follow.FeedTarget.Upload;

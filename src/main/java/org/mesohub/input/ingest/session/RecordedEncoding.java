@@ -60,7 +60,8 @@ record RecordedEncoding(
         // The encodings of Unicode are recognized in each file.
         .filter(encoding -> !encoding.name().startsWith("UTF-"))
         .map(encoding ->
-            new Candidate(words(String.join(" ", headings) + " " + (isDefault ? "" : own)), encoding));
+            new Candidate(
+                words(String.join(" ", headings) + " " + (isDefault ? "" : own)), encoding));
   }
 
   private static Set<String> words(String text) {
