@@ -92,7 +92,7 @@ final class FormatDetector {
           PutCode.FORMAT_UNKNOWN.of(
               lines.isEmpty()
                   ? "input holds only blank lines"
-                  : "input is binary data, its first line holds a zero byte (for UTF-16 without a byte order mark, state the encoding UTF-16LE or UTF-16BE)"));
+                  : "input is binary data, its first line holds a zero byte"));
     }
     if (NccsvReader.begins(lines.get(0))) {
       return new NccsvReader(lines.get(0), options, sink);

@@ -1,5 +1,8 @@
 package org.mesohub.format.text;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayInputStream;
@@ -13,6 +16,7 @@ import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.apache.commons.io.input.ReaderInputStream;
 import org.apache.commons.lang3.ArrayUtils;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +35,10 @@ public final class Utf8Input extends ArrayInput {
   private static final int BYTES_BEFORE = 256;
 
   private static final int BYTES_AFTER = 4 << 10;
+
+  private static final int UTF16_CHARS = 8;
+  private static final Pattern UTF16_START =
+      Pattern.compile("([\\t-\\xff]\\x00){%1$d}|(\\x00[\\t-\\xff]){%1$d}".formatted(UTF16_CHARS));
 
   private final InputStream in;
   private final @Nullable Charset stated;
@@ -79,7 +87,7 @@ public final class Utf8Input extends ArrayInput {
       return count;
     }
     int length = nextBlock();
-    if (stated == null && LineSplitter.isAscii(block, 0, length)) {
+    if (stated == null && unmarkedUtf16() == null && LineSplitter.isAscii(block, 0, length)) {
       text = new ByteArrayInputStream(block, 0, length);
     } else {
       byte[] ahead = ArrayUtils.addAll(Arrays.copyOf(block, length), in.readNBytes(BYTES_AFTER));
@@ -107,6 +115,10 @@ public final class Utf8Input extends ArrayInput {
     if (stated != null) {
       return stated;
     }
+    Charset wide = unmarkedUtf16();
+    if (wide != null) {
+      return wide;
+    }
     int first = 0;
     while (bytes[first] >= 0) {
       first++;
@@ -123,6 +135,12 @@ public final class Utf8Input extends ArrayInput {
       found = Encodings.named(UniversalDetector.detectCharset(sample)).orElse(null);
     }
     return Objects.requireNonNullElse(found, WESTERN);
+  }
+
+  /** The detector knows UTF-16 only by its mark. Null for any other text. */
+  private @Nullable Charset unmarkedUtf16() {
+    String start = new String(head, 0, Math.min(head.length, 2 * UTF16_CHARS), ISO_8859_1);
+    return UTF16_START.matcher(start).matches() ? (head[0] == 0 ? UTF_16BE : UTF_16LE) : null;
   }
 
   private static boolean isUtf8Line(byte[] bytes, int from) {

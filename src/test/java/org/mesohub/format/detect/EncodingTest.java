@@ -1,9 +1,7 @@
 package org.mesohub.format.detect;
 
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
@@ -110,13 +108,13 @@ class EncodingTest {
     assertThat(read(("\uFEFF" + text).getBytes(UTF_8), CENTRAL, 1).rows()).isEqualTo(rows(text));
   }
 
-  @Test
-  void utf_16_without_a_mark_must_be_stated() {
-    String text = table("Temp (°C)", "A", 2);
-    byte[] file = text.getBytes(UTF_16LE);
-
-    assertThatThrownBy(() -> Collected.of(file)).hasMessageContaining("UTF-16LE");
-    assertThat(read(file, UTF_16LE, 3).rows()).isEqualTo(rows(text));
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+  void utf_16_needs_no_mark(String encoding) {
+    for (String text : List.of(table("temp_c", "A", 2), table("Temp (°C)", "Łódź", 2_000))) {
+      assertThat(read(text.getBytes(Charset.forName(encoding)), null, 3).rows())
+          .isEqualTo(rows(text));
+    }
   }
 
   @Test
