@@ -140,7 +140,10 @@ public final class Utf8Input extends ArrayInput {
   /** The detector knows UTF-16 only by its mark. Null for any other text. */
   private @Nullable Charset unmarkedUtf16() {
     String start = new String(head, 0, Math.min(head.length, 2 * UTF16_CHARS), ISO_8859_1);
-    return UTF16_START.matcher(start).matches() ? (head[0] == 0 ? UTF_16BE : UTF_16LE) : null;
+    if (!UTF16_START.matcher(start).matches()) {
+      return null;
+    }
+    return head[0] == 0 ? UTF_16BE : UTF_16LE;
   }
 
   private static boolean isUtf8Line(byte[] bytes, int from) {
