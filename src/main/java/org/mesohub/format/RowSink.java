@@ -8,7 +8,7 @@ import org.mesohub.observation.WholeReports;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.PutCode;
 
-/** Takes what a {@link FormatReader} reads, in input order. Called on the thread that feeds. */
+/** Takes what a {@link FormatReader} reads, in input order. Called on the reading thread. */
 public interface RowSink {
   /** Rows, in input order; never empty. The batch belongs to the sink. */
   void batch(ObservationBatch batch);
