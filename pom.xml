@@ -45,14 +45,12 @@
     <!-- More than two cores, because these tests often wait. -->
     <it.forks>3</it.forks>
 
-    <!-- Versions that work together. docs/development/dependencies.md says why those of Vert.x differ, and why H2 is not the newest. -->
-    <vertx.version>5.0.12</vertx.version>
-    <vertx.mongo.version>5.0.10</vertx.mongo.version>
-    <vertx.hazelcast.version>5.0.10</vertx.hazelcast.version>
+    <!-- Versions that work together. docs/development/dependencies.md says which are held back, and why. -->
+    <vertx.version>5.2.3</vertx.version>
+    <!-- Only their generated messages are used. -->
+    <vertx.grpc.messages.version>5.2.5</vertx.grpc.messages.version>
+    <vertx.grpc.generator.version>5.0.7</vertx.grpc.generator.version>
     <hazelcast.version>5.7.0</hazelcast.version>
-    <vertx.grpc.version>5.0.7</vertx.grpc.version>
-    <vertx.mail.version>5.0.8</vertx.mail.version>
-    <vertx.mqtt.version>5.0.8</vertx.mqtt.version>
     <!-- A newer driver may need a later wire version than the embedded engine has. -->
     <mongodb.driver.version>5.15.0</mongodb.driver.version>
     <mongo.java.server.version>1.47.0</mongo.java.server.version>
@@ -157,12 +155,12 @@
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-mail-client</artifactId>
-        <version>${vertx.mail.version}</version>
+        <version>${vertx.version}</version>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-mqtt</artifactId>
-        <version>${vertx.mqtt.version}</version>
+        <version>${vertx.version}</version>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
@@ -177,12 +175,12 @@
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-mongo-client</artifactId>
-        <version>${vertx.mongo.version}</version>
+        <version>${vertx.version}</version>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-hazelcast</artifactId>
-        <version>${vertx.hazelcast.version}</version>
+        <version>${vertx.version}</version>
       </dependency>
       <dependency>
         <groupId>com.hazelcast</groupId>
@@ -192,32 +190,32 @@
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-grpc-server</artifactId>
-        <version>${vertx.grpc.version}</version>
+        <version>${vertx.version}</version>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-grpc-client</artifactId>
-        <version>${vertx.grpc.version}</version>
+        <version>${vertx.version}</version>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-grpc-common</artifactId>
-        <version>${vertx.grpc.version}</version>
+        <version>${vertx.version}</version>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-grpc-health</artifactId>
-        <version>${vertx.grpc.version}</version>
+        <version>${vertx.grpc.messages.version}</version>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-grpc-reflection</artifactId>
-        <version>${vertx.grpc.version}</version>
+        <version>${vertx.grpc.messages.version}</version>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-grpc-transcoding</artifactId>
-        <version>${vertx.grpc.version}</version>
+        <version>${vertx.version}</version>
       </dependency>
       <dependency>
         <groupId>org.mongodb</groupId>
@@ -307,6 +305,13 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
+      <exclusions>
+        <!-- Vert.x works with either Jackson 2 or 3. -->
+        <exclusion>
+          <groupId>tools.jackson.core</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
@@ -746,11 +751,10 @@
             <plugin kind="jvm-maven">
               <groupId>io.vertx</groupId>
               <artifactId>vertx-grpc-protoc-plugin2</artifactId>
-              <version>${vertx.grpc.version}</version>
+              <version>${vertx.grpc.generator.version}</version>
               <mainClass>io.vertx.grpc.plugin.VertxGrpcGenerator</mainClass>
               <jvmArgs>
                 <jvmArg>--grpc-client</jvmArg>
-                <jvmArg>--grpc-service</jvmArg>
               </jvmArgs>
             </plugin>
           </plugins>

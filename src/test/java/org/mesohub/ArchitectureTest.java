@@ -62,6 +62,7 @@ class ArchitectureTest {
       support.disk:;
       support.tls:;
       support.net:;
+      support.rpc:;
       observation:;
       observation.notice: observation;
       observation.station: observation;
@@ -74,7 +75,7 @@ class ArchitectureTest {
       storage.store: concurrent disk segment placement;
       cluster.bus: concurrent tls placement;
       cluster.raft: proto heap concurrent disk placement catalog;
-      cluster.replication: proto concurrent tls segment placement catalog store;
+      cluster.replication: proto concurrent tls rpc segment placement catalog store;
       weather.check: observation station rules;
       weather.statistics: observation station scan;
       weather.overview: observation station rules scan check statistics;
@@ -97,7 +98,7 @@ class ArchitectureTest {
       http.wire: hash observation station rules format segment scan check statistics overview report;
       http: proto hash heap concurrent net observation station format catalog scan store statistics overview report routing api
           admission access cache context question monitor wire;
-      grpc: proto hash heap concurrent tls net observation station rules format segment placement catalog scan store check statistics
+      grpc: proto hash heap concurrent tls net rpc observation station rules format segment placement catalog scan store check statistics
           overview report routing api settings admission access config local cache context question monitor wire http;
       input.ingest: proto hash heap concurrent observation station rules format segment catalog scan store raft api settings
           admission local;
@@ -105,7 +106,7 @@ class ArchitectureTest {
       input.feed: proto disk net segment config;
       input.mqtt: hash heap concurrent observation format store api config;
       input.senders: hash observation format api settings admission access config grpc;
-      federation: proto hash heap concurrent disk tls net observation station rules format segment catalog scan store statistics
+      federation: proto hash heap concurrent disk tls net rpc observation station rules format segment catalog scan store statistics
           report routing api settings access config question grpc;
       node.upkeep: proto heap concurrent observation segment catalog scan store raft api access local ingest;
       node.deletion: proto concurrent observation station segment catalog scan store raft api access local ingest upkeep;
@@ -122,7 +123,7 @@ class ArchitectureTest {
           overview routing api settings admission access config local cache question monitor alerts http grpc ingest objects mqtt
           senders federation upkeep deletion backup recovery host service coordination migration;
       cli.export.dataset: hash observation station format catalog;
-      cli: proto hash concurrent disk tls net observation station rules format segment placement catalog scan check statistics
+      cli: proto hash concurrent disk tls net rpc observation station rules format segment placement catalog scan check statistics
           overview report api settings config question wire http grpc feed federation backup recovery node dataset;
       """;
 

@@ -1,5 +1,6 @@
 package org.mesohub.grpc;
 
+import org.mesohub.proto.v1.Consoles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
@@ -10,7 +11,6 @@ import org.mesohub.api.settings.StoredConsoles;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.proto.v1.ConsolePorts;
 import org.mesohub.proto.v1.ConsolePortsRequest;
-import org.mesohub.proto.v1.ConsoleServiceGrpcService;
 import org.mesohub.proto.v1.CreateConsoleRequest;
 import org.mesohub.proto.v1.CreateConsoleResponse;
 import org.mesohub.proto.v1.ListConsolesRequest;
@@ -23,7 +23,7 @@ import org.mesohub.query.local.ApiErrors;
 public record ConsoleApi(Vertx vertx, StoredConsoles keys, Supplier<ConsolePorts> ports) {
   Service service(ServiceContext context) {
     return context
-        .service(ConsoleServiceGrpcService.SERVICE_DESCRIPTOR)
+        .service(Consoles.getDescriptor().findServiceByName("ConsoleService"))
         .unary("Create", Right.PUT, CreateConsoleRequest.parser(), this::create)
         .unary("List", Right.PUT, ListConsolesRequest.parser(), this::list)
         .unary("Revoke", Right.PUT, RevokeConsoleRequest.parser(), this::revoke)

@@ -1,5 +1,7 @@
 package org.mesohub.grpc;
 
+import org.mesohub.proto.internal.v1.Member;
+import org.mesohub.proto.internal.v1.Node;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
@@ -10,10 +12,8 @@ import org.mesohub.grpc.call.ProxiedCallers;
 import org.mesohub.grpc.call.RawServiceBuilder;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.proto.internal.v1.ConfigurationProposal;
-import org.mesohub.proto.internal.v1.MemberServiceGrpcService;
 import org.mesohub.proto.internal.v1.NodeInfoRequest;
 import org.mesohub.proto.internal.v1.NodeInfoResponse;
-import org.mesohub.proto.internal.v1.NodeServiceGrpcService;
 import org.mesohub.proto.internal.v1.PinsRequest;
 import org.mesohub.proto.internal.v1.PinsResponse;
 import org.mesohub.proto.internal.v1.PrepareRequest;
@@ -38,7 +38,7 @@ public final class NodeService {
             vertx,
             new ProxiedCallers(Principals.of(List.of())),
             metrics,
-            NodeServiceGrpcService.SERVICE_DESCRIPTOR)
+            Node.getDescriptor().findServiceByName("NodeService"))
         .unary("Info", null, NodeInfoRequest.parser(), (principal, request) -> node.report())
         .unary("Probe", null, ProbeRequest.parser(), (principal, to) -> node.probe(to.getNode()))
         .unary("Pins", null, PinsRequest.parser(), (principal, request) -> pins(node, request))
@@ -72,7 +72,7 @@ public final class NodeService {
             vertx,
             new ProxiedCallers(Principals.of(List.of())),
             metrics,
-            MemberServiceGrpcService.SERVICE_DESCRIPTOR)
+            Member.getDescriptor().findServiceByName("MemberService"))
         .unary(
             "Configuration",
             null,

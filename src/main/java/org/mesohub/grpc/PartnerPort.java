@@ -1,5 +1,6 @@
 package org.mesohub.grpc;
 
+import org.mesohub.proto.v1.Link;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -33,12 +34,10 @@ import org.mesohub.proto.internal.v1.NodeInvitation;
 import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.proto.v1.LinkMembers;
 import org.mesohub.proto.v1.LinkMembersRequest;
-import org.mesohub.proto.v1.LinkServiceGrpcService;
 import org.mesohub.proto.v1.ReclaimRequest;
 import org.mesohub.proto.v1.RedeemRequest;
 import org.mesohub.proto.v1.RedeemResponse;
 import org.mesohub.query.local.ApiErrors;
-import org.mesohub.support.concurrent.WorkerPools;
 import org.mesohub.support.tls.PinnedKey;
 
 /**
@@ -92,7 +91,7 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
     ((VertxInternal) vertx).closeFuture().future().onComplete(closed -> sockets.close());
     this.clockMicros = clockMicros;
     this.redeeming =
-        WorkerPools.closedWith(vertx, vertx.createSharedWorkerExecutor("mesohub-redeem", 1));
+        vertx.createSharedWorkerExecutor("mesohub-redeem", 1);
   }
 
   /** Serves {@code Reclaim}; the function gets the caller's name, and blocks. */
@@ -141,7 +140,7 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
   @Override
   public Service apply(ServiceContext context) {
 
-    return context.service(LinkServiceGrpcService.SERVICE_DESCRIPTOR).stream(
+    return context.service(Link.getDescriptor().findServiceByName("LinkService")).stream(
             "Connect", null, this::connect)
         .serverStream("Redeem", null, RedeemRequest.parser(), this::redeem)
         .unary(

@@ -1,5 +1,6 @@
 package org.mesohub.grpc;
 
+import java.util.Objects;
 import io.vertx.grpc.client.GrpcClientResponse;
 import io.vertx.grpc.common.GrpcHeaderNames;
 import java.net.URLDecoder;
@@ -33,14 +34,9 @@ public final class StatusText {
     return value == null ? response.headers().get(name) : value;
   }
 
-  /**
-   * Returns the server's status message, or an empty string; call it after the response has ended.
-   * It is in the headers of a trailers-only response, otherwise in the trailers, which Vert.x
-   * leaves encoded.
-   */
+  /** The server's status message, or an empty string. Call it after the response has ended. */
   public static String of(GrpcClientResponse<?, ?> response) {
-    String text = response.statusMessage();
-    return text == null ? decoded(response.trailers().get(GrpcHeaderNames.GRPC_MESSAGE)) : text;
+    return Objects.requireNonNullElse(response.statusMessage(), "");
   }
 
   /** Percent-decodes a status message; empty for null, and unchanged if malformed. */

@@ -2,7 +2,7 @@ package org.mesohub.http;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.http.impl.Http1xServerConnection;
+import io.vertx.core.http.impl.http1.Http1ServerConnection;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -70,7 +70,7 @@ public final class StallWatch {
    */
   @SuppressWarnings("FutureReturnValueIgnored")
   public static void letGo(HttpConnection connection) {
-    if (connection instanceof Http1xServerConnection http1) {
+    if (connection instanceof Http1ServerConnection http1) {
       http1.channelHandlerContext().close();
     }
   }

@@ -30,7 +30,6 @@ import org.mesohub.storage.scan.QueryEngine;
 import org.mesohub.storage.segment.VersionRank;
 import org.mesohub.storage.store.ChunkStore;
 import org.mesohub.storage.store.RejectStore;
-import org.mesohub.support.concurrent.WorkerPools;
 
 /** The storage and the read path of a node, which all its services share. */
 final class Engine {
@@ -105,9 +104,7 @@ final class Engine {
             .withSummaries(days, tiles::summarizeWith);
     tiles.start(queries::tilePeriods);
     workers =
-        WorkerPools.closedWith(
-            node.vertx(),
-            node.vertx().createSharedWorkerExecutor("mesohub-work", 2 * Ports.cores()));
+        node.vertx().createSharedWorkerExecutor("mesohub-work", 2 * Ports.cores());
     reserve = cluster == null ? localStore : cluster.chunksInReserve();
     rejects = cluster == null ? localRejects : cluster.rejects(localRejects);
     retrieval =

@@ -84,7 +84,6 @@ public final class Logging extends ContextAwareBase implements Configurator {
     var stderr = new StderrAppender(Logging::isJson);
     stderr.setContext(context);
     stderr.setName("stderr");
-    stderr.addFilter(new LateFailures());
     stderr.addFilter(new OutageEchoes());
     stderr.start();
     context.getLogger("ROOT").addAppender(stderr);
@@ -116,22 +115,6 @@ public final class Logging extends ContextAwareBase implements Configurator {
     // Caffeine logs a stack trace for every failed chunk load; the reader reports the cause.
     CACHE_LOADS.setLevel(java.util.logging.Level.OFF);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
-  }
-
-  /**
-   * Drops the error that Vert.x logs when a write fails on a connection that has just closed and it
-   * completes the write's promise twice. Fixed in Vert.x 5.0.13.
-   */
-  static final class LateFailures extends Filter<ILoggingEvent> {
-    @Override
-    public FilterReply decide(ILoggingEvent event) {
-      IThrowableProxy failure = event.getThrowableProxy();
-      return failure != null
-              && event.getLoggerName().equals("io.vertx.core.impl.ContextImpl")
-              && "Promise already completed".equals(failure.getMessage())
-          ? FilterReply.DENY
-          : FilterReply.NEUTRAL;
-    }
   }
 
   /**

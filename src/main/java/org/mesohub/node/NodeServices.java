@@ -59,7 +59,6 @@ import org.mesohub.storage.placement.Membership;
 import org.mesohub.storage.scan.ReadProfile;
 import org.mesohub.storage.store.ChunkStore;
 import org.mesohub.storage.store.MongoVerticle;
-import org.mesohub.support.concurrent.WorkerPools;
 import org.mesohub.support.heap.HeapPool;
 
 /**
@@ -290,10 +289,8 @@ final class NodeServices {
     return new Ingest(
         vertx,
         // A separate pool: behind queries a put waits twice, and its client retries meanwhile.
-        WorkerPools.closedWith(
-            vertx,
-            vertx.createSharedWorkerExecutor(
-                "mesohub-put", 2 * Ports.cores(), PUT_WARN_HOURS, TimeUnit.HOURS)),
+        vertx.createSharedWorkerExecutor(
+                "mesohub-put", 2 * Ports.cores(), PUT_WARN_HOURS, TimeUnit.HOURS),
         engine.catalogue,
         engine.queries,
         engine.chunkStore,

@@ -1,5 +1,10 @@
 package org.mesohub.cli;
 
+import static org.mesohub.support.rpc.ServiceTable.served;
+import io.vertx.grpc.server.Service;
+import org.mesohub.support.rpc.ServiceTable;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.Observations;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
@@ -23,9 +28,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.mesohub.proto.v1.DeleteRequest;
 import org.mesohub.proto.v1.DeleteResponse;
-import org.mesohub.proto.v1.ObjectServiceGrpcService;
-import org.mesohub.proto.v1.ObservationServiceGrpcService;
-import org.mesohub.proto.v1.ObservationServiceService;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutRequest;
 import org.mesohub.proto.v1.PutResponse;
@@ -78,8 +80,8 @@ public final class FakeNode implements AutoCloseable {
   FakeNode(boolean listsServices) {
     GrpcServer grpc =
         GrpcServer.server(vertx, new GrpcServerOptions().setMaxMessageSize(32L << 20));
-    grpc.addService(ObservationServiceGrpcService.of(new Service()));
-    grpc.addService(ObjectServiceGrpcService.of(objects));
+    grpc.addService(new Calls().service());
+    grpc.addService(objects.service());
     if (listsServices) {
       grpc.addService(ReflectionService.v1());
     }
@@ -102,9 +104,34 @@ public final class FakeNode implements AutoCloseable {
     vertx.close().toCompletionStage().toCompletableFuture().join();
   }
 
-  private final class Service extends ObservationServiceService {
-    @Override
-    public void put(ReadStream<PutRequest> in, Completable<PutResponse> out) {
+  private final class Calls {
+    Service service() {
+      return new ServiceTable(Observations.getDescriptor().findServiceByName("ObservationService"))
+          .bind(
+              served(ObservationServiceGrpcClient.Put, PutRequest.getDefaultInstance()),
+              call -> put(call, responding(call.response())))
+          .bind(
+              served(ObservationServiceGrpcClient.Rejects, RejectsRequest.getDefaultInstance()),
+              call -> call.handler(request -> call.response().end(rejects)))
+          .bind(
+              served(ObservationServiceGrpcClient.Delete, DeleteRequest.getDefaultInstance()),
+              call -> call.handler(request -> delete(request).onComplete(responding(call.response()))))
+          .bind(
+              served(ObservationServiceGrpcClient.Query, QueryRequest.getDefaultInstance()),
+              call -> call.handler(request -> query(request, call.response())));
+    }
+
+    private static <A> Completable<A> responding(GrpcServerResponse<?, A> response) {
+      return (message, failure) -> {
+        if (failure == null) {
+          response.end(message);
+        } else {
+          response.fail(failure);
+        }
+      };
+    }
+
+    void put(ReadStream<PutRequest> in, Completable<PutResponse> out) {
       var request = (GrpcServerRequest<?, ?>) in;
       authorizations.add(String.valueOf(request.headers().get("authorization")));
       var bytes = new ArrayList<ByteString>();
@@ -137,13 +164,7 @@ public final class FakeNode implements AutoCloseable {
       });
     }
 
-    @Override
-    public Future<RejectsResponse> rejects(RejectsRequest request) {
-      return Future.succeededFuture(rejects);
-    }
-
-    @Override
-    public Future<DeleteResponse> delete(DeleteRequest request) {
+    Future<DeleteResponse> delete(DeleteRequest request) {
       deletes.add(request);
       GrpcStatus failure = request.getDryRun() ? null : deleteFailures.poll();
       if (failure != null) {
@@ -153,8 +174,7 @@ public final class FakeNode implements AutoCloseable {
           DeleteResponse.newBuilder().setDeleted(7).setCommit(request.getDryRun() ? 0 : 9).build());
     }
 
-    @Override
-    public void query(QueryRequest request, WriteStream<QueryResponse> out) {
+    void query(QueryRequest request, WriteStream<QueryResponse> out) {
       queries.add(request);
       var response = (GrpcServerResponse<?, ?>) out;
       answer.forEach(out::write);

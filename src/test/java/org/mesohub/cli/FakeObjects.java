@@ -1,5 +1,10 @@
 package org.mesohub.cli;
 
+import static org.mesohub.support.rpc.ServiceTable.served;
+import io.vertx.grpc.server.Service;
+import org.mesohub.support.rpc.ServiceTable;
+import org.mesohub.proto.v1.ObjectServiceGrpcClient;
+import org.mesohub.proto.v1.Objects;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.core.streams.ReadStream;
@@ -11,19 +16,27 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.mesohub.proto.v1.DeleteObjectRequest;
 import org.mesohub.proto.v1.ObjectInfo;
-import org.mesohub.proto.v1.ObjectServiceService;
 import org.mesohub.proto.v1.PutObjectRequest;
 import org.mesohub.proto.v1.PutObjectResponse;
 
 /** Objects of a node that answers what a test tells it to. */
-public final class FakeObjects extends ObjectServiceService {
+public final class FakeObjects {
   public final Map<String, ByteString> stored = new ConcurrentHashMap<>();
 
   /** Run when all bytes of an object have come and it is not there yet. */
   public volatile Runnable beforeCommit = () -> {};
 
-  @Override
-  public void put(ReadStream<PutObjectRequest> in, WriteStream<PutObjectResponse> out) {
+  Service service() {
+    return new ServiceTable(Objects.getDescriptor().findServiceByName("ObjectService"))
+        .bind(
+            served(ObjectServiceGrpcClient.Put, PutObjectRequest.getDefaultInstance()),
+            call -> put(call, call.response()))
+        .bind(
+            served(ObjectServiceGrpcClient.Delete, DeleteObjectRequest.getDefaultInstance()),
+            call -> call.handler(request -> call.response().end(delete(request))));
+  }
+
+  private void put(ReadStream<PutObjectRequest> in, WriteStream<PutObjectResponse> out) {
     var id = new String[1];
     var bytes = new ByteString[] {ByteString.EMPTY};
     in.exceptionHandler(gone -> {});
@@ -50,9 +63,8 @@ public final class FakeObjects extends ObjectServiceService {
     out.end(PutObjectResponse.newBuilder().setObject(object).build());
   }
 
-  @Override
-  public Future<ObjectInfo> delete(DeleteObjectRequest request) {
+  private ObjectInfo delete(DeleteObjectRequest request) {
     stored.remove(request.getId());
-    return Future.succeededFuture(ObjectInfo.newBuilder().setId(request.getId()).build());
+    return ObjectInfo.newBuilder().setId(request.getId()).build();
   }
 }

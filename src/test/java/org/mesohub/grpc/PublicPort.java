@@ -17,6 +17,7 @@ import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.ServiceMethod;
+import io.vertx.grpc.common.WireFormat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -243,21 +244,18 @@ public final class PublicPort implements AutoCloseable {
   public static <Q, A> Outcome<A> call(GrpcClientRequest<Q, A> request, List<Q> messages)
       throws Exception {
     Future<Outcome<A>> outcome = outcome(request);
-    try {
       for (int i = 0; i < messages.size() - 1; i++) {
         request.write(messages.get(i));
       }
       // The last one goes together with the half-close: a unary answer may be faster than a
       // half-close after it.
       if (messages.isEmpty()) {
+        // Without this, Vert.x drops the headers of a request that has no message.
+        request.format(WireFormat.PROTOBUF).writeHead();
         request.end();
       } else {
         request.end(messages.get(messages.size() - 1));
       }
-    } catch (IllegalStateException answeredEarly) {
-      // A refusal may come before everything is sent; the outcome tells which.
-      assertThat(answeredEarly).hasMessageContaining("stream is failed");
-    }
     return await(outcome);
   }
 

@@ -2,6 +2,7 @@ package org.mesohub.cli.client;
 
 import static java.util.stream.Collectors.joining;
 
+import org.mesohub.support.rpc.CheckedClient;
 import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -150,7 +151,7 @@ public final class NodeClient implements AutoCloseable {
     this.newClients =
         () ->
             IntStream.range(0, connections)
-                .mapToObj(i -> GrpcClient.client(vertx, grpc, http))
+                .<GrpcClient>mapToObj(i -> new CheckedClient(vertx, grpc, vertx.createHttpClient(http)))
                 .toList();
   }
 
@@ -434,7 +435,7 @@ public final class NodeClient implements AutoCloseable {
   }
 
   static boolean isNotGrpc(@Nullable Throwable e) {
-    return e != null && String.valueOf(e.getMessage()).contains("content-type");
+    return e instanceof CheckedClient.NotGrpcException;
   }
 
   static CallException unreachable(String message) {

@@ -1,5 +1,11 @@
 package org.mesohub.cluster.replication;
 
+import static org.mesohub.support.rpc.ServiceTable.served;
+
+import org.mesohub.proto.internal.v1.StatRequest;
+import org.mesohub.support.rpc.ServiceTable;
+import org.mesohub.proto.internal.v1.ChunkServiceGrpcClient;
+import org.mesohub.proto.internal.v1.Chunks;
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -10,7 +16,6 @@ import io.vertx.grpc.server.Service;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.proto.internal.v1.ChunkServiceGrpcService;
 import org.mesohub.proto.internal.v1.DeleteChunksRequest;
 import org.mesohub.proto.internal.v1.DeleteChunksResponse;
 import org.mesohub.proto.internal.v1.GetChunkRequest;
@@ -49,18 +54,16 @@ public final class ChunkService {
    */
   public static Service of(Vertx vertx, LocalChunks local, Consumer<ChunkId> onCorrupt) {
     var chunks = new ChunkService(vertx, local, onCorrupt);
-    return Service.service(
-            ChunkServiceGrpcService.SERVICE_NAME, ChunkServiceGrpcService.SERVICE_DESCRIPTOR)
-        .bind(ChunkServiceGrpcService.Put, unary(chunks::put))
-        .bind(ChunkServiceGrpcService.Get, unary(chunks::get))
-        .bind(ChunkServiceGrpcService.Present, unary(chunks::present))
-        .bind(ChunkServiceGrpcService.Delete, unary(chunks::delete))
-        .bind(ChunkServiceGrpcService.List, unary(chunks::list))
-        .bind(ChunkServiceGrpcService.Stat, unary(request -> chunks.stat()))
-        .build();
+    return new ServiceTable(Chunks.getDescriptor().findServiceByName("ChunkService"))
+        .bind(served(ChunkServiceGrpcClient.Put, PutChunksRequest.getDefaultInstance()), unary(chunks::put))
+        .bind(served(ChunkServiceGrpcClient.Get, GetChunkRequest.getDefaultInstance()), unary(chunks::get))
+        .bind(served(ChunkServiceGrpcClient.Present, PresentRequest.getDefaultInstance()), unary(chunks::present))
+        .bind(served(ChunkServiceGrpcClient.Delete, DeleteChunksRequest.getDefaultInstance()), unary(chunks::delete))
+        .bind(served(ChunkServiceGrpcClient.List, ListChunksRequest.getDefaultInstance()), unary(chunks::list))
+        .bind(served(ChunkServiceGrpcClient.Stat, StatRequest.getDefaultInstance()), unary(request -> chunks.stat()));
   }
 
-  /** A unary handler that does not respond to a cancelled call, where the generated one throws. */
+  /** A unary handler that does not respond to a cancelled call. */
   private static <Q, A> Handler<GrpcServerRequest<Q, A>> unary(Function<Q, Future<A>> work) {
     return request -> {
       Promise<Void> cancelled = Promise.promise();

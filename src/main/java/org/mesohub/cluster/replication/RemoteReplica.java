@@ -235,19 +235,10 @@ final class RemoteReplica implements Replica {
       } else if (status == GrpcStatus.OK && message != null) {
         promise.tryComplete(message);
       } else {
-        promise.tryFail(ReplicaErrors.fromStatus(member.id(), status, statusMessage(response)));
+        promise.tryFail(ReplicaErrors.fromStatus(member.id(), status, response.statusMessage()));
       }
     });
     return promise.future();
-  }
-
-  /** The status message, from a trailers-only response or the still percent-encoded trailers. */
-  private static @Nullable String statusMessage(GrpcClientResponse<?, ?> response) {
-    String text = response.statusMessage();
-    String encoded = response.trailers().get(GrpcHeaderNames.GRPC_MESSAGE);
-    return text != null || encoded == null
-        ? text
-        : URLDecoder.decode(encoded.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 
   private static boolean isRefusal(Throwable failure) {

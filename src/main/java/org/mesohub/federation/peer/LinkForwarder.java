@@ -1,5 +1,7 @@
 package org.mesohub.federation.peer;
 
+import org.mesohub.support.rpc.CheckedClient;
+import io.vertx.grpc.client.GrpcClientOptions;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -106,7 +108,7 @@ final class LinkForwarder {
                 ? Future.failedFuture(e)
                 : connect(!first).recover(other -> Future.failedFuture(e)))
         .compose(connection ->
-            GrpcClient.client(vertx, connection)
+            new CheckedClient(vertx, new GrpcClientOptions(), connection)
                 .request(
                     SocketAddress.inetSocketAddress(endpoint.port(), endpoint.host()),
                     LinkServiceGrpcClient.Connect)

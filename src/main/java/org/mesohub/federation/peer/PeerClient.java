@@ -1,5 +1,6 @@
 package org.mesohub.federation.peer;
 
+import org.mesohub.support.rpc.CheckedClient;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -15,7 +16,6 @@ import io.vertx.grpc.client.GrpcClientOptions;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
 import io.vertx.grpc.client.InvalidStatusException;
-import io.vertx.grpc.client.impl.GrpcClientImpl;
 import io.vertx.grpc.common.GrpcErrorException;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.MessageSizeOverflowException;
@@ -142,7 +142,7 @@ public final class PeerClient {
                 .build()
             : vertx.createHttpClient(http);
     var options = new GrpcClientOptions().setMaxMessageSize(messageBytesMax);
-    return new Transport(client, new GrpcClientImpl(vertx, options, client, false) {});
+    return new Transport(client, new CheckedClient(vertx, options, client));
   }
 
   /**

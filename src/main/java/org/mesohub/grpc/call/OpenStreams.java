@@ -25,22 +25,27 @@ final class OpenStreams extends Http2ConnectionAdapter {
   private final Http2Connection.PropertyKey key;
   private final AtomicInteger count = new AtomicInteger();
 
-  /** A stream's close actions, and the time when its response was first seen to have ended. */
+  /** A stream's close actions, and the time when its response ended. */
   private static final class StreamState {
-    private final HttpServerRequest request;
     private final List<Runnable> actions = new ArrayList<>();
     private boolean responseEnded;
     private long endedNanos;
 
     StreamState(HttpServerRequest request) {
-      this.request = request;
+      if (request.response().ended()) {
+        noteEnd();
+      } else {
+        // In Vert.x 5.2.3, ended() stays false after an end with trailers.
+        request.response().endHandler(ended -> noteEnd());
+      }
+    }
+
+    private void noteEnd() {
+      responseEnded = true;
+      endedNanos = System.nanoTime();
     }
 
     boolean isStalled(long nowNanos, long allowedMillis) {
-      if (!responseEnded && request.response().ended()) {
-        responseEnded = true;
-        endedNanos = nowNanos;
-      }
       return responseEnded && nowNanos - endedNanos > allowedMillis * 1_000_000;
     }
   }
@@ -64,7 +69,7 @@ final class OpenStreams extends Http2ConnectionAdapter {
 
   /** Runs an action when a request's stream closes, or immediately if it is closed. */
   void whenClosed(HttpServerRequest request, Runnable action) {
-    Http2Stream stream = handler.connection().stream(request.streamId());
+    Http2Stream stream = handler.connection().stream(Math.toIntExact(request.streamId()));
     if (stream == null || stream.state() == Http2Stream.State.CLOSED) {
       action.run();
       return;

@@ -1,5 +1,6 @@
 package org.mesohub.grpc.call;
 
+import org.mesohub.support.rpc.ServiceTable;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
@@ -14,7 +15,6 @@ import io.vertx.grpc.common.ServiceMethod;
 import io.vertx.grpc.common.ServiceName;
 import io.vertx.grpc.server.GrpcServerRequest;
 import io.vertx.grpc.server.Service;
-import io.vertx.grpc.server.ServiceBuilder;
 import io.vertx.grpc.server.StatusException;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -28,9 +28,8 @@ import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.Principal;
 
 /**
- * Builds a gRPC service from methods that work on serialized messages. The generated server code is
- * not used: it decodes and encodes on the event loop, leaves a call without a message hanging, and
- * turns an unreadable message into a reset.
+ * Builds a gRPC service from methods that work on serialized messages. Vert.x's typed methods
+ * decode and encode on the event loop, and turn an unreadable message into a reset.
  */
 public final class RawServiceBuilder {
   private static final Set<String> ENCODINGS = Set.of("identity", "gzip", Inbound.ENCODING_UNNAMED);
@@ -38,20 +37,18 @@ public final class RawServiceBuilder {
   private final Vertx vertx;
   private final Authenticator authenticator;
   private final GrpcMetrics metrics;
-  private final ServiceName name;
-  private final ServiceBuilder builder;
+  private final ServiceTable service;
 
   public RawServiceBuilder(
       Vertx vertx, Authenticator authenticator, GrpcMetrics metrics, ServiceDescriptor descriptor) {
     this.vertx = vertx;
     this.authenticator = authenticator;
     this.metrics = metrics;
-    this.name = ServiceName.create(descriptor.getFullName());
-    this.builder = Service.service(name, descriptor);
+    this.service = new ServiceTable(descriptor);
   }
 
   public Service build() {
-    return builder.build();
+    return service;
   }
 
   /** Adds a unary method. A null right admits every caller. */
@@ -88,8 +85,8 @@ public final class RawServiceBuilder {
   public RawServiceBuilder stream(String method, @Nullable Right right, Consumer<Call> handler) {
     ServiceMethod<Buffer, Buffer> bound =
         ServiceMethod.server(
-            name, method, GrpcMessageEncoder.IDENTITY, GrpcMessageDecoder.IDENTITY);
-    builder.bind(bound, request -> open(request, method, right, handler));
+            service.name(), method, GrpcMessageEncoder.IDENTITY, GrpcMessageDecoder.IDENTITY);
+    service.bind(bound, request -> open(request, method, right, handler));
     return this;
   }
 
@@ -104,7 +101,7 @@ public final class RawServiceBuilder {
         authenticator.address(
             from == null ? "" : String.valueOf(from.hostAddress()), request.headers());
     Caller caller = new Caller(address, Call.deadlineNanos(request.timeout()));
-    String fullName = name.fullyQualifiedName() + "/" + method;
+    String fullName = service.descriptor().getFullName() + "/" + method;
     RuntimeException refusal = null;
     try {
       principal = authenticator.admitCall("/" + fullName, request.headers(), right);

@@ -37,8 +37,9 @@ public final class RawStatus {
   public static void end(
       HttpServerRequest request, GrpcStatus status, String message, Map<String, String> trailers) {
     HttpServerResponse response = request.response();
-    if (!response.ended() && !response.closed()) {
-      boolean begun = response.headWritten();
+    boolean begun = response.headWritten();
+    // In Vert.x 5.2.3, ended() stays false after an end with trailers.
+    if (!response.ended() && !response.closed() && !(begun && response.trailers().contains(STATUS))) {
       if (!begun) {
         response.putHeader("content-type", "application/grpc+proto");
       }

@@ -1,5 +1,6 @@
 package org.mesohub.grpc.call;
 
+import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpServerRequest;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -68,7 +69,7 @@ public final class StatusMessage {
     if (Proxy.isProxyClass(request.response().getClass())) {
       return BYTES_MAX; // a transcoded response has its status in the body
     }
-    long announced = request.connection().remoteSettings().getMaxHeaderListSize();
+    long announced = request.connection().remoteSettings().getOrDefault(Http2Settings.MAX_HEADER_LIST_SIZE);
     long headers = announced >= Integer.MAX_VALUE ? DEFAULT_HEADER_BYTES : announced;
     return (int) Math.min(BYTES_MAX, headers - OTHER_FIELD_BYTES);
   }

@@ -1,5 +1,7 @@
 package org.mesohub.grpc.call;
 
+import io.vertx.core.internal.http.HttpServerInternal;
+import io.vertx.core.internal.CloseableResource;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -47,7 +49,8 @@ public final class UpgradeFilter extends ChannelInboundHandlerAdapter {
    */
   public static CompletableFuture<?> install(HttpServer server, Predicate<String> declined) {
     try {
-      Object bound = field(field(field(server, "tcpServer"), "actualServer"), "bindFuture");
+      Object tcp = field(((HttpServerInternal) server).unwrap(), "tcpServer");
+      Object bound = field(((CloseableResource<?>) field(tcp, "resource")).get(), "bindFuture");
       var listener = (Channel) ((Future<?>) bound).result();
       // A handler added from another thread is bypassed until the listener's event loop enables it.
       return CompletableFuture.runAsync(

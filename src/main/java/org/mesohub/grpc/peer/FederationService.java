@@ -1,5 +1,6 @@
 package org.mesohub.grpc.peer;
 
+import org.mesohub.proto.v1.Federation;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -46,7 +47,6 @@ import org.mesohub.proto.v1.AddPeerRequest;
 import org.mesohub.proto.v1.ClusterBehind;
 import org.mesohub.proto.v1.ConfirmedVersions;
 import org.mesohub.proto.v1.DigestsRequest;
-import org.mesohub.proto.v1.FederationServiceGrpcService;
 import org.mesohub.proto.v1.GiveRequest;
 import org.mesohub.proto.v1.GivenNetworks;
 import org.mesohub.proto.v1.OverflowStatus;
@@ -96,7 +96,7 @@ public final class FederationService {
     var service = new FederationService(federation, node, guard);
     var objects = new PeerObjectCalls(federation, limiter);
     return context
-        .service(FederationServiceGrpcService.SERVICE_DESCRIPTOR)
+        .service(Federation.getDescriptor().findServiceByName("FederationService"))
         .serverStream("Digests", Right.PEER, DigestsRequest.parser(), service::digests)
         .serverStream(
             "Query", Right.PEER, org.mesohub.proto.v1.RelayedQuery.parser(), service::query)

@@ -30,7 +30,6 @@ import org.mesohub.proto.v1.AlertDefinition;
 import org.mesohub.proto.v1.AlertDestination;
 import org.mesohub.proto.v1.AlertReplay;
 import org.mesohub.proto.v1.AlertRule;
-import org.mesohub.proto.v1.AlertServiceGrpcService;
 import org.mesohub.proto.v1.AlertSummary;
 import org.mesohub.proto.v1.ListAlertsRequest;
 import org.mesohub.proto.v1.ListAlertsResponse;
@@ -58,7 +57,7 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
 
   public Service service(ServiceContext context) {
     return context
-        .service(AlertServiceGrpcService.SERVICE_DESCRIPTOR)
+        .service(org.mesohub.proto.v1.Alerts.getDescriptor().findServiceByName("AlertService"))
         .unary(
             "List",
             Right.READ,

@@ -1,5 +1,6 @@
 package org.mesohub.grpc.service;
 
+import org.mesohub.proto.v1.Answers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
@@ -11,7 +12,6 @@ import org.mesohub.api.Right;
 import org.mesohub.api.settings.RememberedAnswers;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
-import org.mesohub.proto.v1.AnswerServiceGrpcService;
 import org.mesohub.proto.v1.ForgetAnswerRequest;
 import org.mesohub.proto.v1.ListAnswersRequest;
 import org.mesohub.proto.v1.ListAnswersResponse;
@@ -24,7 +24,7 @@ import org.mesohub.query.local.ApiErrors;
 public record AnswerApi(Vertx vertx, RememberedAnswers answers) {
   public Service service(ServiceContext context) {
     return context
-        .service(AnswerServiceGrpcService.SERVICE_DESCRIPTOR)
+        .service(Answers.getDescriptor().findServiceByName("AnswerService"))
         .unary("List", Right.READ, ListAnswersRequest.parser(), this::list)
         .unary("Set", Right.PUT, SetAnswersRequest.parser(), this::set)
         .unary(

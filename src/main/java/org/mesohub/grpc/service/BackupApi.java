@@ -2,6 +2,7 @@ package org.mesohub.grpc.service;
 
 import static org.mesohub.api.ApiException.invalid;
 
+import org.mesohub.proto.v1.BackupProto;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.grpc.server.Service;
@@ -16,7 +17,6 @@ import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.wire.DamageCodec;
 import org.mesohub.proto.v1.BackupHeader;
-import org.mesohub.proto.v1.BackupServiceGrpcService;
 import org.mesohub.proto.v1.RepairRequest;
 import org.mesohub.proto.v1.RepairResponse;
 import org.mesohub.proto.v1.RestoreResponse;
@@ -37,7 +37,7 @@ public final class BackupApi {
   private BackupApi() {}
 
   public static Service of(ServiceContext context, NodeApi node) {
-    return context.service(BackupServiceGrpcService.SERVICE_DESCRIPTOR).stream(
+    return context.service(BackupProto.getDescriptor().findServiceByName("BackupService")).stream(
             "Backup", Right.ADMIN, call -> BackupCall.handle(node.calledBy(call.caller()), call))
         .stream(
             "Restore", Right.ADMIN, call -> RestoreCall.handle(node.calledBy(call.caller()), call))

@@ -1,5 +1,6 @@
 package org.mesohub.grpc.service;
 
+import org.mesohub.proto.v1.Checks;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.grpc.server.Service;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +15,6 @@ import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.v1.CheckRequest;
 import org.mesohub.proto.v1.CheckResponse;
-import org.mesohub.proto.v1.CheckServiceGrpcService;
 import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.query.question.CheckQuery;
@@ -27,7 +27,7 @@ public record CheckApi(CallContexts contexts) {
 
   public Service service(ServiceContext context) {
     return context
-        .service(CheckServiceGrpcService.SERVICE_DESCRIPTOR)
+        .service(Checks.getDescriptor().findServiceByName("CheckService"))
         .serverStream("Check", Right.READ, CheckRequest.parser(), this::serve)
         .build();
   }

@@ -1,5 +1,6 @@
 package org.mesohub.grpc.service;
 
+import org.mesohub.proto.v1.Cluster;
 import io.vertx.grpc.server.Service;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,6 @@ import org.mesohub.api.Right;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.proto.v1.AddNodeRequest;
-import org.mesohub.proto.v1.ClusterServiceGrpcService;
 import org.mesohub.proto.v1.ClusterStatusRequest;
 import org.mesohub.proto.v1.ClusterStatusResponse;
 import org.mesohub.proto.v1.LeaderChange;
@@ -30,7 +30,7 @@ public final class ClusterService {
 
   public static Service of(ServiceContext context, ClusterApi cluster) {
     return context
-        .service(ClusterServiceGrpcService.SERVICE_DESCRIPTOR)
+        .service(Cluster.getDescriptor().findServiceByName("ClusterService"))
         .unary(
             "Status",
             Right.READ,

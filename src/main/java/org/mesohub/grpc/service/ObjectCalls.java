@@ -1,5 +1,6 @@
 package org.mesohub.grpc.service;
 
+import org.mesohub.proto.v1.Objects;
 import io.vertx.grpc.server.Service;
 import java.time.Duration;
 import org.mesohub.api.NodeApi;
@@ -13,7 +14,6 @@ import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.proto.v1.DeleteObjectRequest;
 import org.mesohub.proto.v1.GetObjectRequest;
 import org.mesohub.proto.v1.ListObjectsRequest;
-import org.mesohub.proto.v1.ObjectServiceGrpcService;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.StatObjectRequest;
 
@@ -22,7 +22,7 @@ public record ObjectCalls(NodeApi node, ObjectReadLimiter limiter) {
 
   public static Service of(ServiceContext context, NodeApi node, ObjectReadLimiter limiter) {
     var calls = new ObjectCalls(node, limiter);
-    return context.service(ObjectServiceGrpcService.SERVICE_DESCRIPTOR).stream(
+    return context.service(Objects.getDescriptor().findServiceByName("ObjectService")).stream(
             "Put", Right.PUT, call -> ObjectPut.handle(node.calledBy(call.caller()), call))
         .serverStream("Get", Right.READ, GetObjectRequest.parser(), calls::get)
         .serverStream("Stat", Right.READ, StatObjectRequest.parser(), calls::stat)

@@ -17,7 +17,6 @@ import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.proto.v1.OverviewHeader;
 import org.mesohub.proto.v1.OverviewResponse;
-import org.mesohub.proto.v1.OverviewServiceGrpcService;
 import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.weather.overview.Overview;
@@ -30,7 +29,7 @@ public final class OverviewApi {
 
   public static Service of(ServiceContext context, CallContexts contexts) {
     return context
-        .service(OverviewServiceGrpcService.SERVICE_DESCRIPTOR)
+        .service(org.mesohub.proto.v1.Overview.getDescriptor().findServiceByName("OverviewService"))
         .serverStream(
             "List",
             Right.READ,

@@ -1,5 +1,6 @@
 package org.mesohub.grpc.service;
 
+import org.mesohub.proto.v1.Reports;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -17,7 +18,6 @@ import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.proto.v1.ReportResponse;
-import org.mesohub.proto.v1.ReportServiceGrpcService;
 import org.mesohub.proto.v1.WorkbookRequest;
 import org.mesohub.proto.v1.WorkbookResponse;
 import org.mesohub.query.cache.Page;
@@ -35,7 +35,7 @@ import org.mesohub.weather.report.Report;
 public record ReportApi(CallContexts contexts, ResultCache results) {
   public Service service(ServiceContext context) {
     return context
-        .service(ReportServiceGrpcService.SERVICE_DESCRIPTOR)
+        .service(Reports.getDescriptor().findServiceByName("ReportService"))
         .serverStream(
             "Report", Right.READ, org.mesohub.proto.v1.ReportRequest.parser(), this::serve)
         .serverStream("Workbook", Right.READ, WorkbookRequest.parser(), this::workbook)

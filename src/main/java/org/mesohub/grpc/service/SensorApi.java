@@ -17,7 +17,6 @@ import org.mesohub.proto.v1.ForgetSensorsRequest;
 import org.mesohub.proto.v1.ForgetSensorsResponse;
 import org.mesohub.proto.v1.ListSensorsRequest;
 import org.mesohub.proto.v1.ListSensorsResponse;
-import org.mesohub.proto.v1.SensorServiceGrpcService;
 import org.mesohub.proto.v1.SetSensorsRequest;
 import org.mesohub.proto.v1.SetSensorsResponse;
 import org.mesohub.query.local.ApiErrors;
@@ -31,7 +30,7 @@ public record SensorApi(Vertx vertx, Sensors sensors) {
 
   public Service service(ServiceContext context) {
     return context
-        .service(SensorServiceGrpcService.SERVICE_DESCRIPTOR)
+        .service(org.mesohub.proto.v1.Sensors.getDescriptor().findServiceByName("SensorService"))
         .unary("List", Right.READ, ListSensorsRequest.parser(), this::list)
         .unary("Set", Right.CURATE, SetSensorsRequest.parser(), this::set)
         .unary("Forget", Right.CURATE, ForgetSensorsRequest.parser(), this::forget)

@@ -3,6 +3,7 @@ package org.mesohub.grpc.service;
 import static org.mesohub.api.ApiException.invalid;
 import static org.mesohub.proto.v1.Scope.SCOPE_LOCAL;
 
+import org.mesohub.proto.v1.Stations;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.grpc.server.Service;
@@ -48,7 +49,6 @@ import org.mesohub.proto.v1.RuleEnd;
 import org.mesohub.proto.v1.ShowRequest;
 import org.mesohub.proto.v1.ShowResponse;
 import org.mesohub.proto.v1.StationEdit;
-import org.mesohub.proto.v1.StationServiceGrpcService;
 import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.PartnerHistories;
 import org.mesohub.query.context.ReadContext;
@@ -77,7 +77,7 @@ public record StationApi(NodeApi node) {
       @Nullable FederationApi federation) {
     var api = new StationApi(node);
     return context
-        .service(StationServiceGrpcService.SERVICE_DESCRIPTOR)
+        .service(Stations.getDescriptor().findServiceByName("StationService"))
         .unary("Edit", Right.CURATE, EditRequest.parser(), api::edit)
         .serverStream("ListEdits", Right.READ, ListEditsRequest.parser(), api::list)
         .unary("Show", Right.READ, ShowRequest.parser(), api::show)

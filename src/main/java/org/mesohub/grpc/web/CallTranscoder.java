@@ -33,7 +33,6 @@ import org.mesohub.http.Completeness;
 import org.mesohub.http.PartialPolicy;
 import org.mesohub.http.Responses;
 import org.mesohub.storage.scan.InvalidQueryException;
-import org.mesohub.support.concurrent.WorkerPools;
 
 /**
  * Transcodes gRPC-Web and JSON calls to native gRPC calls, so that authorization, limits and
@@ -58,10 +57,8 @@ public final class CallTranscoder {
   public CallTranscoder(
       Vertx vertx, List<Service> services, PortGuard guard, Handler<HttpServerRequest> grpc) {
     this.jsonWorkers =
-        WorkerPools.closedWith(
-            vertx,
-            vertx.createSharedWorkerExecutor(
-                "mesohub-json", Runtime.getRuntime().availableProcessors()));
+        vertx.createSharedWorkerExecutor(
+                "mesohub-json", Runtime.getRuntime().availableProcessors());
     this.guard = guard;
     this.grpc = grpc;
     for (Service service : services) {

@@ -32,7 +32,6 @@ import org.mesohub.query.context.Selected;
 import org.mesohub.storage.scan.AnswerSources.Source;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Selection;
-import org.mesohub.support.concurrent.WorkerPools;
 import org.mesohub.weather.statistics.StationZones;
 
 /** Serves {@code /plot.png}: the meteogram of a station as an image with a stable URL. */
@@ -67,7 +66,7 @@ public final class PlotRoute {
   private PlotRoute(Vertx vertx, MetadataCaches caches) {
     this.caches = caches;
     this.workers =
-        WorkerPools.closedWith(vertx, vertx.createSharedWorkerExecutor("mesohub-plot", DRAWN_MAX));
+        vertx.createSharedWorkerExecutor("mesohub-plot", DRAWN_MAX);
   }
 
   private void serve(Exchange exchange) {

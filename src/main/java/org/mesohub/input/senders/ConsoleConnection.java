@@ -103,6 +103,7 @@ final class ConsoleConnection {
   private void send(Reply reply) {
     replied.accept(reply);
     socket.write(reply.bytes());
-    socket.close();
+    // With a shutdown handler, Vert.x would call that instead of closing.
+    socket.shutdownHandler(null).close();
   }
 }

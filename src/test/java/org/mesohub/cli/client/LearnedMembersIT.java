@@ -3,6 +3,8 @@ package org.mesohub.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.mesohub.proto.v1.ClusterStatusRequest;
+import org.mesohub.support.rpc.ServiceTable;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.grpc.server.GrpcServer;
@@ -15,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.api.config.HostPort;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.ClusterServiceGrpcClient;
-import org.mesohub.proto.v1.ClusterServiceGrpcService;
 import org.mesohub.proto.v1.ClusterStatusResponse;
 import org.mesohub.proto.v1.NodeChange;
 import org.mesohub.proto.v1.RemoveNodeRequest;
@@ -86,7 +87,7 @@ class LearnedMembersIT {
     GrpcServer grpc =
         GrpcServer.server(vertx)
             .callHandler(
-                ClusterServiceGrpcService.Contacts,
+                ServiceTable.served(ClusterServiceGrpcClient.Contacts, ClusterStatusRequest.getDefaultInstance()),
                 call -> {
                   if (id.equals(hung)) {
                     return;
@@ -96,7 +97,7 @@ class LearnedMembersIT {
                   }
                 })
             .callHandler(
-                ClusterServiceGrpcService.RemoveNode,
+                ServiceTable.served(ClusterServiceGrpcClient.RemoveNode, RemoveNodeRequest.getDefaultInstance()),
                 call -> {
                   if (id.equals(hung)) {
                     return;

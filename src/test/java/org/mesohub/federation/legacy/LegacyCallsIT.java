@@ -2,6 +2,9 @@ package org.mesohub.federation.legacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
+import org.mesohub.support.rpc.ServiceTable;
+import org.mesohub.proto.contract.Request;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -22,7 +25,6 @@ import org.mesohub.federation.FederationSettings.Peer;
 import org.mesohub.federation.peer.PeerClient;
 import org.mesohub.federation.peer.PeerFailure;
 import org.mesohub.observation.Day;
-import org.mesohub.proto.contract.CommunicationServiceGrpcService;
 import org.mesohub.proto.contract.DatFragment;
 import org.mesohub.proto.contract.Response;
 
@@ -43,7 +45,7 @@ class LegacyCallsIT {
   void start() throws Exception {
     GrpcServer script = GrpcServer.server(vertx);
     script.callHandler(
-        CommunicationServiceGrpcService.getHandler,
+        ServiceTable.served(CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()),
         call ->
             call.handler(request -> {
               call.errorHandler(reset -> cancelled.countDown());

@@ -2,27 +2,27 @@ package org.mesohub.grpc.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.mesohub.proto.v1.Alerts;
+import org.mesohub.proto.v1.BackupProto;
+import org.mesohub.proto.v1.Consoles;
+import org.mesohub.proto.v1.Checks;
+import org.mesohub.proto.v1.Reports;
+import org.mesohub.proto.v1.Sensors;
+import org.mesohub.proto.v1.Settings;
+import org.mesohub.proto.v1.Objects;
+import org.mesohub.proto.v1.Answers;
+import org.mesohub.proto.v1.Link;
+import org.mesohub.proto.v1.Overview;
+import org.mesohub.proto.v1.Observations;
+import org.mesohub.proto.v1.Stations;
+import org.mesohub.proto.v1.Cluster;
+import org.mesohub.proto.v1.Federation;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.mesohub.proto.contract.ContractProto;
-import org.mesohub.proto.v1.AlertServiceGrpcService;
-import org.mesohub.proto.v1.AnswerServiceGrpcService;
-import org.mesohub.proto.v1.BackupServiceGrpcService;
-import org.mesohub.proto.v1.CheckServiceGrpcService;
-import org.mesohub.proto.v1.ClusterServiceGrpcService;
-import org.mesohub.proto.v1.ConsoleServiceGrpcService;
-import org.mesohub.proto.v1.FederationServiceGrpcService;
-import org.mesohub.proto.v1.LinkServiceGrpcService;
-import org.mesohub.proto.v1.ObjectServiceGrpcService;
-import org.mesohub.proto.v1.ObservationServiceGrpcService;
-import org.mesohub.proto.v1.OverviewServiceGrpcService;
-import org.mesohub.proto.v1.ReportServiceGrpcService;
-import org.mesohub.proto.v1.SensorServiceGrpcService;
-import org.mesohub.proto.v1.SettingsServiceGrpcService;
-import org.mesohub.proto.v1.StationServiceGrpcService;
 
 class LeaderMethodTest {
   /** Whoever adds a method decides here where it is answered. */
@@ -31,21 +31,21 @@ class LeaderMethodTest {
     var all = new TreeSet<String>();
     for (ServiceDescriptor service :
         List.of(
-            ObservationServiceGrpcService.SERVICE_DESCRIPTOR,
-            StationServiceGrpcService.SERVICE_DESCRIPTOR,
-            OverviewServiceGrpcService.SERVICE_DESCRIPTOR,
-            ReportServiceGrpcService.SERVICE_DESCRIPTOR,
-            CheckServiceGrpcService.SERVICE_DESCRIPTOR,
-            AlertServiceGrpcService.SERVICE_DESCRIPTOR,
-            AnswerServiceGrpcService.SERVICE_DESCRIPTOR,
-            SensorServiceGrpcService.SERVICE_DESCRIPTOR,
-            ConsoleServiceGrpcService.SERVICE_DESCRIPTOR,
-            ClusterServiceGrpcService.SERVICE_DESCRIPTOR,
-            BackupServiceGrpcService.SERVICE_DESCRIPTOR,
-            ObjectServiceGrpcService.SERVICE_DESCRIPTOR,
-            FederationServiceGrpcService.SERVICE_DESCRIPTOR,
-            SettingsServiceGrpcService.SERVICE_DESCRIPTOR,
-            LinkServiceGrpcService.SERVICE_DESCRIPTOR,
+            Observations.getDescriptor().findServiceByName("ObservationService"),
+            Stations.getDescriptor().findServiceByName("StationService"),
+            Overview.getDescriptor().findServiceByName("OverviewService"),
+            Reports.getDescriptor().findServiceByName("ReportService"),
+            Checks.getDescriptor().findServiceByName("CheckService"),
+            Alerts.getDescriptor().findServiceByName("AlertService"),
+            Answers.getDescriptor().findServiceByName("AnswerService"),
+            Sensors.getDescriptor().findServiceByName("SensorService"),
+            Consoles.getDescriptor().findServiceByName("ConsoleService"),
+            Cluster.getDescriptor().findServiceByName("ClusterService"),
+            BackupProto.getDescriptor().findServiceByName("BackupService"),
+            Objects.getDescriptor().findServiceByName("ObjectService"),
+            Federation.getDescriptor().findServiceByName("FederationService"),
+            Settings.getDescriptor().findServiceByName("SettingsService"),
+            Link.getDescriptor().findServiceByName("LinkService"),
             ContractProto.getDescriptor().findServiceByName("CommunicationService"))) {
       service
           .getMethods()

@@ -222,6 +222,10 @@ class LeaderProxyIT {
     assertThat(port.node.puts.get(0).options.principal()).isEqualTo("Müller");
   }
 
+  private static void trailersOnly(HttpServerRequest request, String status) {
+    request.response().putHeader("content-type", "application/grpc").putHeader("grpc-status", status).end();
+  }
+
   @Test
   void theSecretStaysHere() throws Exception {
     port.close();
@@ -229,7 +233,7 @@ class LeaderProxyIT {
     var headers = new CopyOnWriteArrayList<MultiMap>();
     leader(request -> {
       headers.add(request.headers());
-      request.response().putHeader("grpc-status", "5").end();
+      trailersOnly(request, "5");
     });
     GrpcClientRequest<CompactRequest, CompactResponse> request =
         port.request(ObservationServiceGrpcClient.Compact);
@@ -681,7 +685,7 @@ class LeaderProxyIT {
     var connections = Collections.newSetFromMap(new java.util.concurrent.ConcurrentHashMap<>());
     leader(request -> {
       connections.add(request.connection());
-      request.endHandler(end -> request.response().putHeader("grpc-status", "0").end());
+      request.endHandler(end -> trailersOnly(request, "0"));
     });
     var outcomes = new java.util.ArrayList<Future<?>>();
     for (int i = 0; i < 900; i++) {

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mesohub.node.NodeFixture.eventually;
 import static org.mesohub.node.federation.FederationIT.put;
 
+import org.mesohub.proto.v1.PassedPolicies;
+import org.mesohub.support.rpc.ServiceTable;
+import org.mesohub.proto.v1.DigestsRequest;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.vertx.core.Vertx;
@@ -27,7 +30,6 @@ import org.mesohub.node.StationCalls;
 import org.mesohub.proto.v1.About;
 import org.mesohub.proto.v1.DigestUpdate;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
-import org.mesohub.proto.v1.FederationServiceGrpcService;
 import org.mesohub.proto.v1.GivenNetworks;
 import org.mesohub.proto.v1.PassedRows;
 import org.mesohub.proto.v1.StationEdit;
@@ -65,17 +67,17 @@ class EditPushIT {
             .setAbout(About.newBuilder().setIdentity(ByteString.copyFromUtf8("old")))
             .setLate(true);
     server.callHandler(
-        FederationServiceGrpcService.Digests,
+        ServiceTable.served(FederationServiceGrpcClient.Digests, DigestsRequest.getDefaultInstance()),
         call -> {
           long heartbeats = vertx.setPeriodic(1, 100, id -> call.response().write(update.build()));
           call.errorHandler(gone -> vertx.cancelTimer(heartbeats));
           call.exceptionHandler(gone -> vertx.cancelTimer(heartbeats));
         });
     server.callHandler(
-        FederationServiceGrpcService.Take,
+        ServiceTable.served(FederationServiceGrpcClient.Take, PassedRows.getDefaultInstance()),
         call -> call.handler(passed -> call.response().end(take(passed))));
     server.callHandler(
-        FederationServiceGrpcService.Policies,
+        ServiceTable.served(FederationServiceGrpcClient.Policies, PassedPolicies.getDefaultInstance()),
         call -> call.handler(policies -> call.response().end(GivenNetworks.getDefaultInstance())));
     return vertx
         .createHttpServer()

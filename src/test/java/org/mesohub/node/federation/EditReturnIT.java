@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mesohub.node.NodeFixture.eventually;
 
+import org.mesohub.support.rpc.ServiceTable;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.GrpcServer;
 import java.io.IOException;
@@ -30,7 +31,6 @@ import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.Stamp;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
-import org.mesohub.proto.v1.FederationServiceGrpcService;
 import org.mesohub.proto.v1.PassStatus;
 import org.mesohub.proto.v1.PassedRows;
 import org.mesohub.proto.v1.PeersRequest;
@@ -152,7 +152,7 @@ class EditReturnIT {
     try {
       GrpcServer server = GrpcServer.server(vertx);
       server.callHandler(
-          FederationServiceGrpcService.ReturnEdits,
+          ServiceTable.served(FederationServiceGrpcClient.ReturnEdits, ReturnEditsRequest.getDefaultInstance()),
           call -> call.response().end(PeerEditCodec.messages("b", offered, Sharing.OPEN).get(0)));
       int port =
           vertx

@@ -10,6 +10,7 @@ import static org.mesohub.node.federation.FederationIT.rows;
 import static org.mesohub.node.federation.FederationIT.states;
 import static org.mesohub.node.federation.FederationIT.status;
 
+import org.mesohub.support.rpc.ServiceTable;
 import com.google.protobuf.UnknownFieldSet;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.GrpcServer;
@@ -30,7 +31,6 @@ import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.DigestUpdate;
 import org.mesohub.proto.v1.DigestsRequest;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
-import org.mesohub.proto.v1.FederationServiceGrpcService;
 import org.mesohub.proto.v1.PeerOutcome;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryHeader;
@@ -61,7 +61,7 @@ class LaterPeerIT {
     List<Integer> ports = FreePorts.some(2);
     GrpcServer later = GrpcServer.server(vertx);
     later.callHandler(
-        FederationServiceGrpcService.Digests,
+        ServiceTable.served(FederationServiceGrpcClient.Digests, DigestsRequest.getDefaultInstance()),
         call ->
             call.handler(ask -> {
               long signs =
@@ -75,7 +75,7 @@ class LaterPeerIT {
               call.exceptionHandler(gone -> vertx.cancelTimer(signs));
             }));
     later.callHandler(
-        FederationServiceGrpcService.Query,
+        ServiceTable.served(FederationServiceGrpcClient.Query, RelayedQuery.getDefaultInstance()),
         call ->
             call.handler((RelayedQuery ask) -> {
               answer().forEach(call.response()::write);

@@ -6,6 +6,7 @@ import static org.mesohub.node.federation.FederationIT.put;
 import static org.mesohub.node.federation.FederationIT.query;
 import static org.mesohub.node.federation.FederationIT.status;
 
+import org.mesohub.support.rpc.ServiceTable;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -39,7 +40,6 @@ import org.mesohub.api.config.NodeConfig.Peer.Dial;
 import org.mesohub.grpc.StatusText;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
-import org.mesohub.proto.contract.CommunicationServiceGrpcService;
 import org.mesohub.proto.contract.DatFragment;
 import org.mesohub.proto.contract.DateResponse;
 import org.mesohub.proto.contract.Dates;
@@ -248,7 +248,7 @@ class ContractFederationIT {
     Promise<Runnable> asked = Promise.promise();
     GrpcServer slow = GrpcServer.server(vertx);
     slow.callHandler(
-        CommunicationServiceGrpcService.getHandler,
+        ServiceTable.served(CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()),
         call -> call.handler(request -> asked.tryComplete(() -> call.response().end())));
     int port =
         NodeFixture.await(vertx.createHttpServer().requestHandler(slow).listen(0, "127.0.0.1"))
@@ -331,7 +331,7 @@ class ContractFederationIT {
     GrpcClient client = GrpcClient.client(vertx);
     GrpcServer mirror = GrpcServer.server(vertx);
     mirror.callHandler(
-        CommunicationServiceGrpcService.getHandler,
+        ServiceTable.served(CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()),
         call ->
             call.handler(request -> {
               asked.incrementAndGet();
@@ -349,7 +349,7 @@ class ContractFederationIT {
                   });
             }));
     mirror.callHandler(
-        CommunicationServiceGrpcService.ping,
+        ServiceTable.served(CommunicationServiceGrpcClient.ping, Request.getDefaultInstance()),
         call -> call.handler(request -> call.response().end(Response.getDefaultInstance())));
     vertx
         .createHttpServer()
@@ -377,14 +377,14 @@ class ContractFederationIT {
     Promise<Void> answers = Promise.promise();
     GrpcServer old = GrpcServer.server(vertx);
     old.callHandler(
-        CommunicationServiceGrpcService.getHandler,
+        ServiceTable.served(CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()),
         call ->
             call.handler(request -> {
               asked.tryComplete();
               answers.future().onSuccess(now -> call.response().end(rows));
             }));
     old.callHandler(
-        CommunicationServiceGrpcService.ping,
+        ServiceTable.served(CommunicationServiceGrpcClient.ping, Request.getDefaultInstance()),
         call -> call.handler(request -> call.response().end(Response.getDefaultInstance())));
     vertx
         .createHttpServer()

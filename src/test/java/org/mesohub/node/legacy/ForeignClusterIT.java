@@ -8,6 +8,8 @@ import static org.mesohub.node.federation.FederationIT.rows;
 import static org.mesohub.node.federation.FederationIT.states;
 import static org.mesohub.node.federation.FederationIT.status;
 
+import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
+import org.mesohub.support.rpc.ServiceTable;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.GrpcServer;
@@ -33,7 +35,6 @@ import org.mesohub.api.config.NodeConfig;
 import org.mesohub.api.config.NodeConfig.Peer.Dial;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
-import org.mesohub.proto.contract.CommunicationServiceGrpcService;
 import org.mesohub.proto.contract.DatFragment;
 import org.mesohub.proto.contract.QueryParams;
 import org.mesohub.proto.contract.Request;
@@ -78,7 +79,7 @@ class ForeignClusterIT {
     List<Integer> ports = FreePorts.some(2);
     GrpcServer foreign = GrpcServer.server(vertx);
     foreign.callHandler(
-        CommunicationServiceGrpcService.getHandler,
+        ServiceTable.served(CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()),
         call ->
             call.handler(request -> {
               requests.add(request);
@@ -88,7 +89,7 @@ class ForeignClusterIT {
               call.response().end();
             }));
     foreign.callHandler(
-        CommunicationServiceGrpcService.ping,
+        ServiceTable.served(CommunicationServiceGrpcClient.ping, Request.getDefaultInstance()),
         call -> call.handler(request -> call.response().end(Response.getDefaultInstance())));
     vertx
         .createHttpServer()

@@ -1,5 +1,7 @@
 package org.mesohub.node.legacy;
 
+import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
+import org.mesohub.support.rpc.ServiceTable;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -11,7 +13,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.mesohub.proto.contract.CommunicationServiceGrpcService;
 import org.mesohub.proto.contract.DatFragment;
 import org.mesohub.proto.contract.QueryParams;
 import org.mesohub.proto.contract.Request;
@@ -47,8 +48,8 @@ final class ForeignStore implements AutoCloseable {
     this.vertx = vertx;
     this.port = port;
     this.service = GrpcServer.server(vertx);
-    service.callHandler(CommunicationServiceGrpcService.getHandler, this::get);
-    service.callHandler(CommunicationServiceGrpcService.putHandler, this::put);
+    service.callHandler(ServiceTable.served(CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()), this::get);
+    service.callHandler(ServiceTable.served(CommunicationServiceGrpcClient.putHandler, Request.getDefaultInstance()), this::put);
     start();
   }
 

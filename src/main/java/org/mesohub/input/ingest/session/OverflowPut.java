@@ -25,7 +25,6 @@ import org.mesohub.storage.catalog.TokenWindow;
 import org.mesohub.storage.segment.Origin;
 import org.mesohub.storage.store.RejectStore;
 import org.mesohub.storage.store.StoreException;
-import org.mesohub.support.concurrent.WorkerPools;
 
 /**
  * Redirects puts to other clusters when this one is full, and records their outcomes under the
@@ -50,10 +49,8 @@ public final class OverflowPut {
 
   public OverflowPut(Vertx vertx, CatalogueLog catalogue, RejectStore rejects, int pendingMax) {
     this.workers =
-        WorkerPools.closedWith(
-            vertx,
-            vertx.createSharedWorkerExecutor(
-                "mesohub-overflow", IN_FLIGHT_MAX, BLOCKED_WARNING_MINUTES, TimeUnit.MINUTES));
+        vertx.createSharedWorkerExecutor(
+                "mesohub-overflow", IN_FLIGHT_MAX, BLOCKED_WARNING_MINUTES, TimeUnit.MINUTES);
     this.pendingMax = pendingMax;
     this.catalogue = catalogue;
     this.rejects = rejects;
