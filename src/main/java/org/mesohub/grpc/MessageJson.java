@@ -1,11 +1,8 @@
 package org.mesohub.grpc;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.mesohub.proto.v1.PutResponse;
 
@@ -21,18 +18,15 @@ public final class MessageJson {
     for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
       Object value = message.getField(field);
       if (field.isRepeated()) {
-        var items = new JsonArray();
-        ((List<?>) value).forEach(item -> items.add(element(item)));
-        json.add(field.getJsonName(), items);
+        json.put(
+            field.getJsonName(), ((List<?>) value).stream().map(MessageJson::element).toList());
       } else if (!isOptionalMessage(field) || message.hasField(field)) {
-        json.add(field.getJsonName(), element(value));
+        json.put(field.getJsonName(), element(value));
       }
     }
     if (message instanceof PutResponse report) {
       // Protobuf's parser can read a put's report, but not a map that is a list of entries.
-      var variables = new JsonObject();
-      report.getVariablesMap().forEach(variables::addProperty);
-      json.add("variables", variables);
+      json.put("variables", report.getVariablesMap());
     }
     return json;
   }
@@ -41,15 +35,10 @@ public final class MessageJson {
     return field.getType() == FieldDescriptor.Type.MESSAGE && field.toProto().getProto3Optional();
   }
 
-  private static JsonElement element(Object value) {
+  private static Object element(Object value) {
     if (value instanceof Message message) {
       return object(message);
     }
-    if (value instanceof Number number) {
-      return new JsonPrimitive(number);
-    }
-    return value instanceof Boolean bool
-        ? new JsonPrimitive(bool)
-        : new JsonPrimitive(value.toString());
+    return value instanceof Number || value instanceof Boolean ? value : value.toString();
   }
 }

@@ -56,6 +56,16 @@ class LogSettingsTest {
   }
 
   @Test
+  void aLineSeparatorOfUnicodeIsEscapedInBothFormats() {
+    for (boolean json : List.of(true, false)) {
+      Logging.apply("info", json);
+      LOG.atInfo().addKeyValue("source", "a\u2028b").log("probe");
+    }
+
+    assertThat(lines()).hasSize(2).allMatch(line -> line.contains("\"a\\u2028b\""));
+  }
+
+  @Test
   void textEscapesPairsAndKeepsStackTraces() {
     Logging.apply("info", false);
     LOG.atInfo().addKeyValue("rows", 7).addKeyValue("source", "a\nb=c").log("probe");

@@ -1,6 +1,5 @@
 package org.mesohub.cli.admin;
 
-import com.google.gson.JsonObject;
 import io.vertx.grpc.common.GrpcStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,15 +58,13 @@ public final class StatusCommand extends ClientCommand {
       Map<String, String> down = down(peers);
       if (json) {
         var object = MessageJson.object(status);
-        object.add("members", MessageJson.object(cluster).get("members"));
-        object.add("leaders", MessageJson.object(cluster).get("leaders"));
-        object.addProperty("underReplicatedChunks", cluster.getUnderReplicatedChunks());
-        object.addProperty("failuresTolerated", cluster.getFailuresTolerated());
-        object.addProperty("toleranceReason", cluster.getToleranceReason());
-        var peersDown = new JsonObject();
-        down.forEach(peersDown::addProperty);
-        object.add("peersDown", peersDown);
-        object.add("privateCopies", MessageJson.object(federation).get("privateCopies"));
+        object.put("members", MessageJson.object(cluster).getValue("members"));
+        object.put("leaders", MessageJson.object(cluster).getValue("leaders"));
+        object.put("underReplicatedChunks", cluster.getUnderReplicatedChunks());
+        object.put("failuresTolerated", cluster.getFailuresTolerated());
+        object.put("toleranceReason", cluster.getToleranceReason());
+        object.put("peersDown", down);
+        object.put("privateCopies", MessageJson.object(federation).getValue("privateCopies"));
         output.target.print(console, object + "\n");
       } else {
         output.target.print(

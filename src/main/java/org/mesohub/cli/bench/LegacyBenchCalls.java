@@ -6,6 +6,8 @@ import static org.mesohub.cli.bench.BenchTargets.any;
 
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -114,9 +116,9 @@ public final class LegacyBenchCalls implements BenchCalls {
       case station, latest -> {
         Random chosen = choice.next();
         TimeRange day = BenchTargets.times(op, days, chosen);
-        String station = any(stations, chosen).replace("\\", "").replace("\"", "");
-        yield get(
-            call, day, "[{\"lhs\":\"STN\",\"op\":\"eq\",\"rhs\":[\"" + station + "\"]}]", null);
+        var condition =
+            JsonObject.of("lhs", "STN", "op", "eq", "rhs", JsonArray.of(any(stations, chosen)));
+        yield get(call, day, JsonArray.of(condition).encode(), null);
       }
       case hour, day, range -> get(call, BenchTargets.times(op, days, choice.next()), "", null);
       case upload, download ->

@@ -13,6 +13,7 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.ProgressMeter;
 import org.mesohub.cli.terminal.ProgressText;
+import org.mesohub.format.ControlCodes;
 import org.mesohub.proto.v1.ObjectInfo;
 import org.mesohub.proto.v1.ObjectServiceGrpcClient;
 import org.mesohub.proto.v1.PutObjectHeader;
@@ -152,9 +153,9 @@ public final class ObjectPuts {
 
   private static String json(String file, PutObjectResponse done) {
     var json = ObjectsCommand.json(done.getObject());
-    json.addProperty("unchanged", done.getUnchanged());
-    json.addProperty("file", file);
-    return json.toString();
+    json.put("unchanged", done.getUnchanged());
+    json.put("file", file);
+    return ControlCodes.inLine(json.encode());
   }
 
   /** Hexadecimal digits of a tree hash. */

@@ -1,6 +1,6 @@
 package org.mesohub.cli.object;
 
-import com.google.gson.JsonObject;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -131,7 +131,7 @@ public final class ObjectsCommand extends ClientCommand implements RefusesOption
   /** An object for scripts. */
   static JsonObject json(ObjectInfo object) {
     JsonObject json = MessageJson.object(object);
-    json.addProperty("treeHash", ObjectPuts.hex(object));
+    json.put("treeHash", ObjectPuts.hex(object));
     return json;
   }
 }

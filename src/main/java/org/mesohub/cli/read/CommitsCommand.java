@@ -1,6 +1,6 @@
 package org.mesohub.cli.read;
 
-import com.google.gson.JsonObject;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -164,7 +164,7 @@ public final class CommitsCommand extends ClientCommand {
 
   private static JsonObject json(CommitInfo commit, ListOutput list) {
     JsonObject object = MessageJson.object(commit);
-    object.addProperty("time", list.time(commit.getTimeUs()));
+    object.put("time", list.time(commit.getTimeUs()));
     return object;
   }
 }

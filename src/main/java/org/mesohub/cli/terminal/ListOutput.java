@@ -1,6 +1,6 @@
 package org.mesohub.cli.terminal;
 
-import com.google.gson.JsonObject;
+import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.mesohub.format.ControlCodes;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
 import org.mesohub.http.wire.table.OutputFormat;
@@ -109,9 +110,10 @@ public final class ListOutput {
 
   /** Renders objects in place of the rows, if {@link #isJson}. */
   public String json(Stream<JsonObject> objects) {
+    Stream<String> lines = objects.map(JsonObject::encode).map(ControlCodes::inLine);
     return format == OutputFormat.json
-        ? objects.map(JsonObject::toString).collect(Collectors.joining(",\n", "[", "]\n"))
-        : objects.map(object -> object + "\n").collect(Collectors.joining());
+        ? lines.collect(Collectors.joining(",\n", "[", "]\n"))
+        : lines.map(line -> line + "\n").collect(Collectors.joining());
   }
 
   private static String title(String column) {
@@ -137,9 +139,9 @@ public final class ListOutput {
     for (int at = 0; at < row.length; at++) {
       String cell = row[at];
       switch (cell.isEmpty() ? Type.text : types.get(at)) {
-        case number -> object.addProperty(names.get(at), new BigDecimal(cell));
-        case bool -> object.addProperty(names.get(at), Boolean.valueOf(cell));
-        case text, time -> object.addProperty(names.get(at), cell.isEmpty() ? null : cell);
+        case number -> object.put(names.get(at), new BigDecimal(cell));
+        case bool -> object.put(names.get(at), Boolean.valueOf(cell));
+        case text, time -> object.put(names.get(at), cell.isEmpty() ? null : cell);
       }
     }
     return object;

@@ -10,6 +10,7 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.NoticeText;
+import org.mesohub.format.ControlCodes;
 import org.mesohub.grpc.MessageJson;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.v1.Preview;
@@ -25,9 +26,7 @@ final class PutReport {
 
   static void print(Console console, String file, PutResponse done, boolean json, boolean dryRun) {
     if (json) {
-      var object = MessageJson.object(done);
-      object.addProperty("file", file);
-      console.report(object.toString());
+      console.report(ControlCodes.inLine(MessageJson.object(done).put("file", file).encode()));
       return;
     }
     console.report(dryRun ? dryRunLine(file, done) : line(file, done));

@@ -3,6 +3,8 @@ package org.mesohub.federation.legacy;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
 import java.time.DateTimeException;
@@ -17,7 +19,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PeerOutcome.State;
@@ -280,10 +281,6 @@ final class LegacyCalls {
     return Math.floorDiv(micros, 1_000_000L);
   }
 
-  private static String escaped(String text) {
-    return text.replace("\\", "\\\\").replace("\"", "\\\"");
-  }
-
   /** The station ids to send; empty if there are too many. Other filters are applied locally. */
   private Stream<String> stationFilter() {
     return stations.size() > STATIONS_MAX
@@ -292,9 +289,9 @@ final class LegacyCalls {
   }
 
   private static String params(List<String> ids) {
-    String names =
-        ids.stream().map(id -> "\"" + escaped(id) + "\"").collect(Collectors.joining(","));
-    return names.isEmpty() ? "" : "[{\"lhs\":\"STN\",\"op\":\"eq\",\"rhs\":[" + names + "]}]";
+    return ids.isEmpty()
+        ? ""
+        : JsonArray.of(JsonObject.of("lhs", "STN", "op", "eq", "rhs", ids)).encode();
   }
 
   void close() {

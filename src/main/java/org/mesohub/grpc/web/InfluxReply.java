@@ -1,9 +1,9 @@
 package org.mesohub.grpc.web;
 
-import com.google.gson.JsonObject;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.grpc.GrpcMetrics;
@@ -57,11 +57,7 @@ final class InfluxReply {
 
   /** The response to {@code /health} and to a verbose ping. */
   void healthy() {
-    var body = new JsonObject();
-    body.addProperty("name", "influxdb");
-    body.addProperty("status", "pass");
-    body.addProperty("version", VERSION);
-    results(body);
+    results(JsonObject.of("name", "influxdb", "status", "pass", "version", VERSION));
   }
 
   void results(JsonObject body) {
@@ -84,17 +80,14 @@ final class InfluxReply {
 
   /** Version 1 reads {@code error}, version 2 {@code code} and {@code message}. */
   private void error(int status, String outcome, String text) {
-    var body = new JsonObject();
-    body.addProperty("error", text);
-    body.addProperty("code", CODES.getOrDefault(status, "internal error"));
-    body.addProperty("message", text);
+    String code = CODES.getOrDefault(status, "internal error");
     header("X-Influxdb-Error", text);
     if (status == 401) {
       header("WWW-Authenticate", "Basic realm=\"mesohub\"");
     } else if (status == 429 || status == 503 || status == 504) {
       header("Retry-After", "1");
     }
-    send(status, outcome, body);
+    send(status, outcome, JsonObject.of("error", text, "code", code, "message", text));
   }
 
   private void header(String name, String text) {

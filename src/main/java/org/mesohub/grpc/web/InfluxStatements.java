@@ -1,9 +1,7 @@
 package org.mesohub.grpc.web;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,8 +15,6 @@ final class InfluxStatements {
           "(?is)CREATE\\s++DATABASE\\s++(?:\"([^\"]{1,64})\"|([^\\s\"]{1,64}))(?:\\s.*)?");
   private static final Pattern SHOW = Pattern.compile("(?i)SHOW\\s++DATABASES");
 
-  private static final Gson JSON = new Gson();
-
   private InfluxStatements() {}
 
   static JsonObject results(String query, NetworkScope scope, InfluxState state) {
@@ -28,29 +24,25 @@ final class InfluxStatements {
       if (statement.isEmpty()) {
         continue;
       }
-      var result = new JsonObject();
-      result.addProperty("statement_id", results.size());
+      var result = JsonObject.of("statement_id", results.size());
       results.add(result);
       Matcher create = CREATE.matcher(statement);
       if (create.matches()) {
         state.remember(create.group(1) == null ? create.group(2) : create.group(1));
       } else if (SHOW.matcher(statement).matches()) {
-        result.add("series", series(state.databases().stream().filter(scope::permits).toList()));
+        result.put("series", series(state.databases().stream().filter(scope::permits).toList()));
       } else {
-        result.addProperty(
+        result.put(
             "error",
             "Mesohub takes InfluxDB's writes, but of its statements only CREATE DATABASE and SHOW DATABASES: read with 'mesohub get', or see GET /");
       }
     }
-    var body = new JsonObject();
-    body.add("results", results);
-    return body;
+    return JsonObject.of("results", results);
   }
 
-  private record Series(String name, List<String> columns, List<List<String>> values) {}
-
-  private static JsonElement series(List<String> databases) {
+  private static JsonArray series(List<String> databases) {
     List<List<String>> rows = databases.stream().map(List::of).toList();
-    return JSON.toJsonTree(List.of(new Series("databases", List.of("name"), rows)));
+    return JsonArray.of(
+        JsonObject.of("name", "databases", "columns", List.of("name"), "values", rows));
   }
 }

@@ -1,10 +1,9 @@
 package org.mesohub.grpc.web;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.grpc.GrpcMetrics;
@@ -33,10 +32,9 @@ final class UploadReply {
   }
 
   void error(int status, String text, @Nullable Notice notice) {
-    var body = new JsonObject();
-    body.addProperty("error", text);
+    var body = new JsonObject().put("error", text);
     if (notice != null) {
-      body.add("notice", JsonParser.parseString(NoticeCodec.json(notice)));
+      body.put("notice", new JsonObject(NoticeCodec.json(notice)));
     }
     send(status, body);
   }

@@ -1,7 +1,7 @@
 package org.mesohub.grpc.web;
 
-import com.google.gson.JsonObject;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
 import io.vertx.grpc.common.GrpcStatus;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.grpc.MessageJson;
@@ -30,15 +30,15 @@ final class UploadResponse extends TranscodedPutResponse {
     JsonObject report = MessageJson.object(done);
     if (done.hasPreview() && !options.header().getPreview()) {
       var refusal = new JsonObject();
-      refusal.addProperty("error", withHint(done.getPreview().getRefusal()));
-      refusal.add("questions", report.get("questions"));
+      refusal.put("error", withHint(done.getPreview().getRefusal()));
+      refusal.put("questions", report.getValue("questions"));
       reply.send(400, refusal);
       return;
     }
-    report.addProperty("file", options.file());
+    report.put("file", options.file());
     String error = error(done);
     if (error != null) {
-      report.addProperty("error", error);
+      report.put("error", error);
     }
     reply.send(error == null ? 200 : 422, report);
   }

@@ -1,11 +1,11 @@
 package org.mesohub.grpc.web;
 
-import com.google.gson.JsonObject;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -77,7 +77,7 @@ public record UploadTranscoder(
             TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()));
     if (options.isIgnored()) {
       var report = new JsonObject();
-      report.addProperty("ignored", "only the event 'up' has observations; nothing was stored");
+      report.put("ignored", "only the event 'up' has observations; nothing was stored");
       reply.send(200, report);
       return;
     }

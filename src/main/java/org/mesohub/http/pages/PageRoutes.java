@@ -11,6 +11,7 @@ import java.util.function.Function;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.access.NetworkDescriptions;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.JsonText;
 import org.mesohub.http.Completeness;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.HttpInterface.Audience;
@@ -306,13 +307,14 @@ public final class PageRoutes {
 
   private static ByteBuilder json(SeriesRows rows) {
     var out = new ByteBuilder(64 * 1024);
-    out.append('{');
-    rows.table().append(out);
-    out.append(",\"corrections\":");
-    rows.corrections().append(out);
-    ResponseMetadata.members(rows.result())
-        .forEach((name, json) -> out.append(",\"" + name + "\":" + json));
-    out.append("}\n");
+    JsonText.append(
+        out,
+        json -> {
+          rows.table().write(json);
+          rows.corrections().write(json);
+          JsonText.encoded(json, ResponseMetadata.members(rows.result()));
+        });
+    out.append('\n');
     return out;
   }
 }

@@ -2,12 +2,13 @@ package org.mesohub.node.log;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
-import com.google.gson.JsonObject;
+import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.ControlCodes;
 
 /**
  * Encodes a log event as one flat JSON object on one line, in UTF-8. Logback's own JSON encoder
@@ -33,7 +34,7 @@ public final class JsonLines {
       event.getKeyValuePairs().forEach(pair -> add(line, String.valueOf(pair.key), pair.value));
     }
     if (event.getThrowableProxy() != null) {
-      line.addProperty(STACK_TRACE, ThrowableProxyUtil.asString(event.getThrowableProxy()));
+      line.put(STACK_TRACE, ThrowableProxyUtil.asString(event.getThrowableProxy()));
     }
     return bytes(line);
   }
@@ -46,28 +47,28 @@ public final class JsonLines {
 
   private static JsonObject line(
       Instant time, String level, String logger, String thread, String message) {
-    var line = new JsonObject();
-    line.addProperty("time", TIME.format(time));
-    line.addProperty("level", level);
-    line.addProperty("logger", logger);
-    line.addProperty("thread", thread);
-    line.addProperty("message", message);
-    return line;
+    return new JsonObject()
+        .put("time", TIME.format(time))
+        .put("level", level)
+        .put("logger", logger)
+        .put("thread", thread)
+        .put("message", message);
   }
 
   private static void add(JsonObject line, String key, @Nullable Object value) {
-    if (line.has(key) || key.equals(STACK_TRACE)) {
+    if (line.containsKey(key) || key.equals(STACK_TRACE)) {
       add(line, "_" + key, value);
     } else if (value instanceof Number number && Double.isFinite(number.doubleValue())) {
-      line.addProperty(key, number);
+      line.put(key, number);
     } else if (value instanceof Boolean flag) {
-      line.addProperty(key, flag);
+      line.put(key, flag);
     } else {
-      line.addProperty(key, value == null ? null : value.toString());
+      line.put(key, value == null ? null : value.toString());
     }
   }
 
+  /** Some readers also end a line at U+2028, which JSON need not escape. */
   private static byte[] bytes(JsonObject line) {
-    return (line + "\n").getBytes(StandardCharsets.UTF_8);
+    return (ControlCodes.inLine(line.encode()) + "\n").getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -4,11 +4,11 @@ import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.pattern.ClassicConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
-import com.google.gson.JsonPrimitive;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.mesohub.format.ControlCodes;
+import org.mesohub.format.JsonText;
 import org.slf4j.event.KeyValuePair;
 
 /** Writes log events to standard error as text or JSON. The format may change at any time. */
@@ -53,7 +53,7 @@ public final class StderrAppender extends UnsynchronizedAppenderBase<ILoggingEve
       for (KeyValuePair pair : event.getKeyValuePairs()) {
         String value = String.valueOf(pair.value);
         pairs.append(' ').append(pair.key).append('=');
-        pairs.append(PLAIN.matcher(value).matches() ? value : new JsonPrimitive(value).toString());
+        pairs.append(PLAIN.matcher(value).matches() ? value : JsonText.quote(value));
       }
       return pairs.toString();
     }

@@ -102,6 +102,13 @@ class LegacySelectionTest {
   }
 
   @Test
+  void numbersKeepTheirDigitsAndAByteOrderMarkIsIgnored() {
+    String json = "\uFEFF[{\"lhs\":\"STN\",\"op\":\"in\",\"rhs\":[1.50,-0,1e2,\"007\"]}]";
+    assertThat(ParamsJson.parse(json).getFirst().values())
+        .containsExactly("1.50", "-0", "1e2", "007");
+  }
+
+  @Test
   void timestampNarrowsTheRange() {
     Selection selection =
         of(

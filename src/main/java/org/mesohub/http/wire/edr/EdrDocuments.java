@@ -5,6 +5,8 @@ import static org.mesohub.http.wire.edr.EdrRequest.CRS;
 import static org.mesohub.http.wire.edr.EdrRequest.GEOJSON;
 import static org.mesohub.http.wire.edr.EdrRequest.JSON;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,6 +19,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.JsonText;
+import org.mesohub.format.JsonText.Members;
 import org.mesohub.http.wire.Site;
 import org.mesohub.http.wire.erddap.Dataset;
 import org.mesohub.observation.TimeRange;
@@ -43,18 +47,28 @@ public record EdrDocuments(String base, Map<String, NetworkDescription> networks
 
   /** The profile demands OpenAPI 3.1, while OWSLib finds only 3.0. */
   public String landingPage() {
-    List<Json> links =
+    List<Members> links =
         List.of(
-            Json.link("self", JSON, base, "This document"),
-            Json.link("service-desc", OPENAPI + "3.1", base + "/api-3.1.json", "OpenAPI 3.1"),
-            Json.link("service-desc", OPENAPI + "3.0", base + "/api", "OpenAPI 3.0"),
-            Json.link("service-doc", "text/html", base + "/api.html", "Documentation"),
-            Json.link("conformance", JSON, base + "/conformance", "Conformance classes"),
-            Json.link("data", JSON, base + "/collections", "Collections"));
-    return Json.of("title", "Mesohub")
-        .and("description", "Surface weather observations, as OGC API EDR 1.1")
-        .and("links", links)
-        .toString();
+            link("self", JSON, base, "This document"),
+            link("service-desc", OPENAPI + "3.1", base + "/api-3.1.json", "OpenAPI 3.1"),
+            link("service-desc", OPENAPI + "3.0", base + "/api", "OpenAPI 3.0"),
+            link("service-doc", "text/html", base + "/api.html", "Documentation"),
+            link("conformance", JSON, base + "/conformance", "Conformance classes"),
+            link("data", JSON, base + "/collections", "Collections"));
+    return JsonText.object(json -> {
+      json.writeStringField("title", "Mesohub");
+      json.writeStringField("description", "Surface weather observations, as OGC API EDR 1.1");
+      json.writeObjectField("links", links);
+    });
+  }
+
+  private static Members link(String rel, String type, String href, String title) {
+    return json -> {
+      json.writeStringField("href", href);
+      json.writeStringField("rel", rel);
+      json.writeStringField("type", type);
+      JsonText.optional(json, "title", title);
+    };
   }
 
   public static String conformance() {
@@ -63,13 +77,17 @@ public record EdrDocuments(String base, Map<String, NetworkDescription> networks
             Stream.of("common-1/1.0/conf/core", "common-2/1.0/conf/collections"),
             Stream.of("core", "collections", "queries", "json", "covjson")
                 .map("edr-1/1.1/conf/"::concat));
-    return Json.of("conformsTo", classes.map(SPEC::concat).toList()).toString();
+    return JsonText.of(Map.of("conformsTo", classes.map(SPEC::concat).toList()));
   }
 
   public Iterator<ResponsePart> collections(List<EdrCollection> all) {
-    Json self = Json.link("self", JSON, base + "/collections", "Collections");
+    Members self = link("self", JSON, base + "/collections", "Collections");
     return ResponsePart.array(
-        Json.of("links", List.of(self)).opening("collections"), all.stream().map(this::collection));
+        json -> {
+          json.writeObjectField("links", List.of(self));
+          JsonText.gap(json, "collections");
+        },
+        all.stream().map(this::collection));
   }
 
   private String url(EdrCollection collection) {
@@ -80,60 +98,73 @@ public record EdrDocuments(String base, Map<String, NetworkDescription> networks
     Dataset dataset = collection.dataset();
     NetworkDescription about = about(collection);
     String url = url(collection);
-    var links = new ArrayList<>(List.of(Json.link("self", JSON, url, "This collection")));
-    var queries = new Json();
-    for (String type : QUERIES) {
-      String mediaType = type.equals("locations") ? GEOJSON : COVERAGE_JSON;
-      Json variables =
-          Json.of("query_type", type)
-              .and("output_formats", FORMATS)
-              .and("default_output_format", FORMATS.get(0))
-              .and("within_units", type.equals("radius") ? EdrRequest.DISTANCE_UNITS : null);
-      links.add(Json.link("data", mediaType, url + "/" + type, type));
-      Json link = Json.link("data", mediaType, url + "/" + type, type).and("variables", variables);
-      queries.and(type, Json.of("link", link));
-    }
+    var links = new ArrayList<>(List.of(link("self", JSON, url, "This collection")));
+    QUERIES.forEach(type -> links.add(queryLink(url, type)));
     if (!Licences.url(about.licence()).isEmpty()) {
       String title = about.licence() + ", unless a response names another licence";
-      links.add(Json.link("license", "text/html", Licences.url(about.licence()), title));
+      links.add(link("license", "text/html", Licences.url(about.licence()), title));
     }
     if (!about.doi().isEmpty()) {
-      links.add(Json.link("cite-as", "text/html", about.doiUrl(), about.citation()));
+      links.add(link("cite-as", "text/html", about.doiUrl(), about.citation()));
     }
     List<Parameter> parameters = collection.parameters();
-    var named = new Json();
-    parameters.forEach(one -> named.and(one.name(), one.inCollection()));
     String title =
         about.title().isEmpty()
             ? "Observations of "
                 + (dataset.network().isEmpty() ? "all networks" : "network " + dataset.network())
             : about.title();
-    return Json.of("id", EdrCollection.id(dataset))
-        .and(
-            "title",
-            title.length() <= TITLE_LENGTH_MAX
-                ? title
-                : title.substring(0, TITLE_LENGTH_MAX - 1) + "…")
-        .and(
-            "description",
-            (dataset.warning() + " " + (about.title().isEmpty() ? dataset.title() : about.title()))
-                .strip())
-        .and(
-            "provider",
-            about.institution().isEmpty()
-                ? null
-                : Json.of("name", about.institution()).and("url", about.contactUrl()))
-        .and("mesohub:contact", about.contact())
-        .and("mesohub:licence", about.licence())
-        .and("mesohub:citation", about.citation())
-        .and("links", links)
-        .and("extent", extent(collection, parameters))
-        .and("data_queries", queries)
-        .and("crs", List.of(CRS))
-        .and("output_formats", FORMATS)
-        .and("distanceunits", EdrRequest.DISTANCE_UNITS)
-        .and("parameter_names", named)
-        .toString();
+    String subject = about.title().isEmpty() ? dataset.title() : about.title();
+    return JsonText.object(json -> {
+      json.writeStringField("id", EdrCollection.id(dataset));
+      json.writeStringField(
+          "title",
+          title.length() <= TITLE_LENGTH_MAX
+              ? title
+              : title.substring(0, TITLE_LENGTH_MAX - 1) + "…");
+      JsonText.optional(json, "description", (dataset.warning() + " " + subject).strip());
+      if (!about.institution().isEmpty()) {
+        json.writeObjectFieldStart("provider");
+        json.writeStringField("name", about.institution());
+        JsonText.optional(json, "url", about.contactUrl());
+        json.writeEndObject();
+      }
+      JsonText.optional(json, "mesohub:contact", about.contact());
+      JsonText.optional(json, "mesohub:licence", about.licence());
+      JsonText.optional(json, "mesohub:citation", about.citation());
+      json.writeObjectField("links", links);
+      writeExtent(json, collection, parameters);
+      json.writeObjectFieldStart("data_queries");
+      for (String type : QUERIES) {
+        json.writeObjectField(type, Map.of("link", query(url, type)));
+      }
+      json.writeEndObject();
+      json.writeObjectField("crs", List.of(CRS));
+      json.writeObjectField("output_formats", FORMATS);
+      json.writeObjectField("distanceunits", EdrRequest.DISTANCE_UNITS);
+      json.writeObjectFieldStart("parameter_names");
+      for (Parameter one : parameters) {
+        json.writeObjectField(one.name(), one.inCollection());
+      }
+      json.writeEndObject();
+    });
+  }
+
+  private static Members queryLink(String url, String type) {
+    return link("data", type.equals("locations") ? GEOJSON : COVERAGE_JSON, url + "/" + type, type);
+  }
+
+  private static Members query(String url, String type) {
+    return json -> {
+      queryLink(url, type).writeTo(json);
+      json.writeObjectFieldStart("variables");
+      json.writeStringField("query_type", type);
+      json.writeObjectField("output_formats", FORMATS);
+      json.writeStringField("default_output_format", FORMATS.get(0));
+      if (type.equals("radius")) {
+        json.writeObjectField("within_units", EdrRequest.DISTANCE_UNITS);
+      }
+      json.writeEndObject();
+    };
   }
 
   /** Several networks have in common at most their licence. */
@@ -151,50 +182,54 @@ public record EdrDocuments(String base, Map<String, NetworkDescription> networks
     return NetworkDescription.NONE.withLicence(licences.size() == 1 ? licences.get(0) : "");
   }
 
-  private static Json extent(EdrCollection collection, List<Parameter> parameters) {
+  private static void writeExtent(
+      JsonGenerator json, EdrCollection collection, List<Parameter> parameters) throws IOException {
     Dataset dataset = collection.dataset();
-    var extent = new Json();
+    json.writeObjectFieldStart("extent");
     List<Point> points = collection.locations().flatMap(one -> one.during(TimeRange.ALL)).toList();
     if (!points.isEmpty()) {
       var x = points.stream().mapToDouble(Point::longitude).summaryStatistics();
       var y = points.stream().mapToDouble(Point::latitude).summaryStatistics();
       List<Double> box = List.of(x.getMin(), y.getMin(), x.getMax(), y.getMax());
-      extent.and("spatial", Json.of("bbox", List.of(box)).and("crs", CRS));
+      json.writeObjectFieldStart("spatial");
+      json.writeObjectField("bbox", List.of(box));
+      json.writeStringField("crs", CRS);
+      json.writeEndObject();
     }
     if (!parameters.isEmpty()) {
       List<String> span =
           Stream.of(dataset.firstMicros(), dataset.lastMicros()).map(Timestamps::format).toList();
-      extent.and(
-          "temporal",
-          Json.of("interval", List.of(span))
-              .and("values", List.of(String.join("/", span)))
-              .and("trs", "Gregorian"));
+      json.writeObjectFieldStart("temporal");
+      json.writeObjectField("interval", List.of(span));
+      json.writeObjectField("values", List.of(String.join("/", span)));
+      json.writeStringField("trs", "Gregorian");
+      json.writeEndObject();
     }
     String height = "Height of measurement above ground level in meters";
-    return extent.and(
-        "custom",
-        Stream.concat(
-                dimension(
-                    "standard_name", Parameter.STANDARD_NAMES, parameters, Parameter::standardName),
-                dimension("level", height, parameters, Parameter::level))
-            .toList());
+    json.writeArrayFieldStart("custom");
+    writeDimension(
+        json,
+        "standard_name",
+        Parameter.STANDARD_NAMES,
+        parameters.stream().map(Parameter::standardName));
+    writeDimension(json, "level", height, parameters.stream().map(Parameter::level));
+    json.writeEndArray();
+    json.writeEndObject();
   }
 
-  /** Nothing if no parameter has a value in it. */
-  private static <T extends Comparable<T>> Stream<Json> dimension(
-      String id,
-      String reference,
-      List<Parameter> parameters,
-      Function<Parameter, @Nullable T> of) {
-    var values = new TreeSet<T>();
-    parameters.stream().map(of).filter(Objects::nonNull).forEach(values::add);
-    return values.isEmpty()
-        ? Stream.empty()
-        : Stream.of(
-            Json.of("id", id)
-                .and("interval", List.of(List.of(values.first(), values.last())))
-                .and("values", values)
-                .and("reference", reference));
+  /** Writes nothing if no parameter has a value in it. */
+  private static void writeDimension(
+      JsonGenerator json, String id, String reference, Stream<?> ofParameters) throws IOException {
+    var values = new TreeSet<Object>();
+    ofParameters.filter(Objects::nonNull).forEach(values::add);
+    if (!values.isEmpty()) {
+      json.writeStartObject();
+      json.writeStringField("id", id);
+      json.writeObjectField("interval", List.of(List.of(values.first(), values.last())));
+      json.writeObjectField("values", values);
+      json.writeStringField("reference", reference);
+      json.writeEndObject();
+    }
   }
 
   /** The stations whose record overlaps the request's range, each at its last matching position. */
@@ -202,19 +237,22 @@ public record EdrDocuments(String base, Map<String, NetworkDescription> networks
     String url = url(collection) + "/locations";
     List<Parameter> all = collection.parameters();
     List<Parameter> wanted = request.select(all);
-    Json head =
-        Json.of("type", "FeatureCollection")
-            .and("links", List.of(Json.link("self", GEOJSON, url, "Locations")));
     Supplier<Stream<String>> features =
         () ->
             collection
                 .locations()
                 .filter(one -> wanted.stream().anyMatch(parameter -> has(one.site(), parameter)))
                 .flatMap(one -> Stream.ofNullable(feature(one, request, all, url)));
-    if (request.limit < Integer.MAX_VALUE) {
-      head = head.and("numberMatched", features.get().count());
-    }
-    return ResponsePart.array(head.opening("features"), features.get().limit(request.limit));
+    return ResponsePart.array(
+        json -> {
+          json.writeStringField("type", "FeatureCollection");
+          json.writeObjectField("links", List.of(link("self", GEOJSON, url, "Locations")));
+          if (request.limit < Integer.MAX_VALUE) {
+            json.writeNumberField("numberMatched", features.get().count());
+          }
+          JsonText.gap(json, "features");
+        },
+        features.get().limit(request.limit));
   }
 
   /** Station lists know variables, but not their levels, sensors and intervals. */
@@ -243,20 +281,23 @@ public record EdrDocuments(String base, Map<String, NetworkDescription> networks
       return null;
     }
     String id = URLEncoder.encode(location.id(), StandardCharsets.UTF_8).replace("+", "%20");
-    Json properties =
-        Json.of("name", location.name())
-            .and("label", location.name())
-            .and("network", site.key().network())
-            .and("station", site.key().station())
-            .and(
-                "datetime",
-                Timestamps.format(site.firstMicros()) + "/" + Timestamps.format(site.lastMicros()))
-            .and(
-                "parameter-name",
-                all.stream().filter(one -> has(site, one)).map(Parameter::name).toList())
-            .and("edrqueryendpoint", url + "/" + id);
-    Json feature =
-        Json.of("type", "Feature").and("id", location.id()).and("properties", properties);
-    return feature.opening("geometry") + Point.geometry(position) + "}";
+    return JsonText.object(json -> {
+      json.writeStringField("type", "Feature");
+      json.writeStringField("id", location.id());
+      json.writeObjectFieldStart("properties");
+      json.writeStringField("name", location.name());
+      json.writeStringField("label", location.name());
+      JsonText.optional(json, "network", site.key().network());
+      json.writeStringField("station", site.key().station());
+      json.writeStringField(
+          "datetime",
+          Timestamps.format(site.firstMicros()) + "/" + Timestamps.format(site.lastMicros()));
+      json.writeObjectField(
+          "parameter-name",
+          all.stream().filter(one -> has(site, one)).map(Parameter::name).toList());
+      json.writeStringField("edrqueryendpoint", url + "/" + id);
+      json.writeEndObject();
+      json.writeObjectField("geometry", Point.geometry(position));
+    });
   }
 }

@@ -1,5 +1,7 @@
 package org.mesohub.http.wire.edr;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Comparator;
@@ -8,6 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.JsonText;
+import org.mesohub.format.JsonText.Members;
 import org.mesohub.observation.CellMethods;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
@@ -28,6 +32,8 @@ import org.mesohub.storage.scan.VariableNames;
 record Parameter(String name, Column column) {
   static final String STANDARD_NAMES = "https://vocab.nerc.ac.uk/standard_name/";
 
+  private static final String UCUM = "http://www.opengis.net/def/uom/UCUM/";
+  private static final String QUDT_UNITS = "https://qudt.org/vocab/unit/";
   private static final int LABEL_LENGTH_MAX = 50;
   private static final List<String> POSITION = List.of("latitude", "longitude", "surface_altitude");
 
@@ -98,35 +104,49 @@ record Parameter(String name, Column column) {
   }
 
   /** As an entry of a collection's {@code parameter_names}. */
-  Json inCollection() {
-    return json(text -> text, "measurementType");
+  Members inCollection() {
+    return json -> write(json, text -> text, "measurementType");
   }
 
   /** As CoverageJSON, whose texts are by language. */
-  Json inCoverage() {
-    return json(text -> Json.of("en", text), "metocean:measurementType");
+  Members inCoverage() {
+    return json -> write(json, text -> Map.of("en", text), "metocean:measurementType");
   }
 
-  private Json json(Function<String, Object> localized, String measurementKey) {
+  /** As an item of the {@code parameters} of GeoJSON. */
+  Members inFeatures() {
+    return json -> {
+      inCoverage().writeTo(json);
+      json.writeStringField("id", name);
+    };
+  }
+
+  private void write(JsonGenerator json, Function<String, Object> localized, String measurementKey)
+      throws IOException {
     String words = column.variable().replace('_', ' ');
     String label = Character.toUpperCase(words.charAt(0)) + words.substring(1);
     String standardName = standardName();
-    Json property =
-        standardName == null
-            ? Json.of("description", localized.apply(label))
-            : Json.of("id", STANDARD_NAMES + standardName);
     Trace trace = Trace.of(column);
-    return Json.of("type", "Parameter")
-        .and(
-            "label",
-            localized.apply(label.substring(0, Math.min(label.length(), LABEL_LENGTH_MAX))))
-        .and("description", localized.apply(description(label, trace)))
-        .and("observedProperty", property.and("label", localized.apply(label)))
-        .and("unit", column.unit().isEmpty() ? null : unit(localized))
-        .and(measurementKey, measurement())
-        .and("metocean:standard_name", standardName)
-        .and("metocean:level", level())
-        .and("mesohub:trace", trace == null ? null : trace.code());
+    json.writeStringField("type", "Parameter");
+    json.writeObjectField(
+        "label", localized.apply(label.substring(0, Math.min(label.length(), LABEL_LENGTH_MAX))));
+    json.writeObjectField("description", localized.apply(description(label, trace)));
+    json.writeObjectFieldStart("observedProperty");
+    if (standardName == null) {
+      json.writeObjectField("description", localized.apply(label));
+    } else {
+      json.writeStringField("id", STANDARD_NAMES + standardName);
+    }
+    json.writeObjectField("label", localized.apply(label));
+    json.writeEndObject();
+    JsonText.optional(json, "unit", column.unit().isEmpty() ? null : unit(localized));
+    json.writeObjectField(measurementKey, measurement());
+    JsonText.optional(json, "metocean:standard_name", standardName);
+    JsonText.optional(json, "metocean:level", level());
+    if (trace != null) {
+      json.writeFieldName("mesohub:trace");
+      json.writeNumber(trace.code().toString());
+    }
   }
 
   private String description(String label, @Nullable Trace trace) {
@@ -142,25 +162,27 @@ record Parameter(String name, Column column) {
             : ". The value " + trace.code() + " means a trace and is no amount.");
   }
 
-  private Json unit(Function<String, Object> localized) {
+  private Members unit(Function<String, Object> localized) {
     List<String> qudt = QUDT.get(column.unit());
-    Json symbol =
-        qudt == null
-            ? Json.of("value", column.unit()).and("type", "http://www.opengis.net/def/uom/UCUM/")
-            : Json.of("value", qudt.get(1))
-                .and("type", "https://qudt.org/vocab/unit/" + qudt.get(0));
-    return Json.of("label", localized.apply(column.unit())).and("symbol", symbol);
+    return json -> {
+      json.writeObjectField("label", localized.apply(column.unit()));
+      json.writeObjectFieldStart("symbol");
+      json.writeStringField("value", qudt == null ? column.unit() : qudt.get(1));
+      json.writeStringField("type", qudt == null ? UCUM : QUDT_UNITS + qudt.get(0));
+      json.writeEndObject();
+    };
   }
 
   /** A column's interval does not say whether it is one of averaging. */
-  private Json measurement() {
+  private Members measurement() {
     String implied = CellMethods.implied(column.variable());
-    if (column.intervalSeconds() == 0) {
-      return implied.isEmpty()
-          ? Json.of("method", "point").and("duration", "PT0S")
-          : Json.of("method", implied);
-    }
-    return Json.of("method", implied.isEmpty() ? "unspecified" : implied)
-        .and("duration", Duration.ofSeconds(column.intervalSeconds()).toString());
+    Duration interval = Duration.ofSeconds(column.intervalSeconds());
+    String otherwise = interval.isZero() ? "point" : "unspecified";
+    return json -> {
+      json.writeStringField("method", implied.isEmpty() ? otherwise : implied);
+      if (implied.isEmpty() || !interval.isZero()) {
+        json.writeStringField("duration", interval.toString());
+      }
+    };
   }
 }

@@ -2,6 +2,7 @@ package org.mesohub.http.wire.edr;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.JsonText.Members;
 import org.mesohub.http.wire.Site;
 import org.mesohub.observation.station.Located;
 
@@ -14,13 +15,14 @@ record Point(double longitude, double latitude) {
         : null;
   }
 
-  /** A GeoJSON geometry; JSON's null for an unknown position. */
-  static String geometry(@Nullable Point point) {
+  /** A GeoJSON geometry; null for an unknown position. */
+  static @Nullable Members geometry(@Nullable Point point) {
     return point == null
-        ? "null"
-        : Json.of("type", "Point")
-            .and("coordinates", List.of(point.longitude, point.latitude))
-            .toString();
+        ? null
+        : json -> {
+          json.writeStringField("type", "Point");
+          json.writeObjectField("coordinates", List.of(point.longitude, point.latitude));
+        };
   }
 
   double metresTo(Point other) {

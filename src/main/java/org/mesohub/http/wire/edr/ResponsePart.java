@@ -1,8 +1,11 @@
 package org.mesohub.http.wire.edr;
 
 import java.util.Iterator;
+import java.util.List;
 import java.util.stream.Stream;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.JsonText;
+import org.mesohub.format.JsonText.Members;
 
 /** A short part of a response, which is rendered only when the client is ready for it. */
 public interface ResponsePart {
@@ -12,11 +15,12 @@ public interface ResponsePart {
     return out -> out.append(text);
   }
 
-  /** A JSON object that ends with an array, whose items are rendered one at a time. */
-  static Iterator<ResponsePart> array(String opening, Stream<?> items) {
-    Iterator<?> rest = items.iterator();
+  /** A JSON object with one gap for an array, whose items are rendered one at a time. */
+  static Iterator<ResponsePart> array(Members object, Stream<String> items) {
+    List<String> around = JsonText.template(object);
+    Iterator<String> rest = items.iterator();
     return new Iterator<>() {
-      private String before = opening + "[";
+      private String before = around.getFirst() + "[";
       private boolean ended;
 
       @Override
@@ -29,7 +33,7 @@ public interface ResponsePart {
         String text = before + (rest.hasNext() ? rest.next() : "");
         before = ",\n";
         ended = !rest.hasNext();
-        return of(ended ? text + "]}\n" : text);
+        return of(ended ? text + "]" + around.getLast() + "\n" : text);
       }
     };
   }

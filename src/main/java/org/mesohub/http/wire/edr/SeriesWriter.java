@@ -1,13 +1,18 @@
 package org.mesohub.http.wire.edr;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
+import org.mesohub.format.JsonText.Members;
 import org.mesohub.http.wire.edr.PositionSeries.Batch;
 import org.mesohub.http.wire.edr.PositionSeries.Run;
 import org.mesohub.http.wire.table.CellText;
@@ -18,35 +23,35 @@ import org.mesohub.http.wire.table.Cells;
  * for each row. Not thread-safe.
  */
 final class SeriesWriter {
-  private static final Json SPACE =
-      Json.of("coordinates", List.of("x", "y"))
-          .and("system", Json.of("type", "GeographicCRS").and("id", EdrRequest.CRS));
-  private static final Json TIME =
-      Json.of("coordinates", List.of("t"))
-          .and("system", Json.of("type", "TemporalRS").and("calendar", "Gregorian"));
+  private static final Members SPACE =
+      reference(List.of("x", "y"), "GeographicCRS", "id", EdrRequest.CRS);
+  private static final Members TIME =
+      reference(List.of("t"), "TemporalRS", "calendar", "Gregorian");
 
   private final boolean isGeoJson;
   private final List<Parameter> parameters;
-
-  /** By column, its quoted name and a colon. */
-  private final List<String> keys = new ArrayList<>();
 
   private final BitSet used = new BitSet();
 
   SeriesWriter(EdrPlan plan) {
     isGeoJson = plan.request.isGeoJson;
     parameters = plan.parameters;
-    parameters.forEach(one -> keys.add(JsonText.quote(one.name()) + ":"));
-    SeriesGroup.NOTES.forEach(note -> keys.add("\"mesohub:" + note.variable() + "\":"));
+  }
+
+  private static Members reference(List<String> axes, String type, String name, String value) {
+    return json -> {
+      json.writeObjectField("coordinates", axes);
+      json.writeObjectFieldStart("system");
+      json.writeStringField("type", type);
+      json.writeStringField(name, value);
+      json.writeEndObject();
+    };
   }
 
   /** The text of the next series; that of the first begins the document. */
   List<ResponsePart> pieces(PositionSeries series) {
-    String head =
-        isGeoJson
-            ? Json.of("type", "FeatureCollection").opening("features")
-            : Json.of("type", "CoverageCollection").opening("coverages");
-    var pieces = new ArrayList<>(List.of(ResponsePart.of(used.isEmpty() ? head + "[\n" : ",\n")));
+    var pieces = new ArrayList<ResponsePart>();
+    pieces.add(ResponsePart.of(used.isEmpty() ? document(Map.of()).getFirst() + "[\n" : ",\n"));
     used.or(series.present);
     if (isGeoJson) {
       features(series, pieces);
@@ -58,60 +63,87 @@ final class SeriesWriter {
 
   /** Ends the document with the parameters that it has values of, and with further members. */
   String tail(Map<String, String> members) {
-    var described = new Json();
-    var listed = new ArrayList<Json>();
-    for (int column : parametersIn(used)) {
-      Parameter one = parameters.get(column);
-      described.and(one.name(), one.inCoverage());
-      listed.add(one.inCoverage().and("id", one.name()));
-    }
-    Json rest = Json.of("parameters", isGeoJson ? listed : described);
-    members.forEach(rest::and);
-    return "],\n" + rest.toString().substring(1) + "\n";
+    return "]" + document(members).getLast() + "\n";
+  }
+
+  /** The texts around the array of series. */
+  private List<String> document(Map<String, String> members) {
+    return JsonText.template(json -> {
+      json.writeStringField("type", isGeoJson ? "FeatureCollection" : "CoverageCollection");
+      JsonText.gap(json, isGeoJson ? "features" : "coverages");
+      var described = new LinkedHashMap<String, Members>();
+      for (int column : parametersIn(used)) {
+        Parameter one = parameters.get(column);
+        described.put(one.name(), isGeoJson ? one.inFeatures() : one.inCoverage());
+      }
+      json.writeObjectField("parameters", isGeoJson ? described.values() : described);
+      for (Map.Entry<String, String> member : members.entrySet()) {
+        JsonText.optional(json, member.getKey(), member.getValue());
+      }
+    });
+  }
+
+  private String key(int column) {
+    return column < parameters.size()
+        ? parameters.get(column).name()
+        : "mesohub:" + SeriesGroup.NOTES.get(column - parameters.size()).variable();
   }
 
   private int[] parametersIn(BitSet columns) {
     return columns.stream().filter(column -> column < parameters.size()).toArray();
   }
 
-  /** Without a position, the domain has only the time axis and no type. */
   private void coverage(PositionSeries series, List<ResponsePart> pieces) {
-    Point at = series.position;
-    Json domain =
-        Json.of("type", "Domain")
-            .and("domainType", at == null ? null : "PointSeries")
-            .and("referencing", at == null ? List.of(TIME) : List.of(SPACE, TIME));
-    Json coverage =
-        Json.of("type", "Coverage")
-            .and("mesohub:location", series.location.id())
-            .and("mesohub:name", series.location.name());
-    String point =
-        at == null
-            ? ""
-            : "\"x\":{\"values\":["
-                + at.longitude()
-                + "]},\"y\":{\"values\":["
-                + at.latitude()
-                + "]},";
-    String axes = coverage.opening("domain") + domain.opening("axes") + "{" + point;
-    array(axes + "\"t\":{\"values\":", series, Batch::times, pieces);
-    String before = "}}},\"ranges\":{";
-    for (int column : parametersIn(series.present)) {
-      Json range =
-          Json.of("type", "NdArray")
-              .and("dataType", parameters.get(column).isText() ? "string" : "float")
-              .and("axisNames", List.of("t"))
-              .and("shape", List.of(series.rows()));
-      String opening = before + keys.get(column) + range.opening("values");
-      array(opening, series, batch -> batch.cells().get(column), pieces);
-      before = "},";
+    Iterator<String> texts = JsonText.template(json -> writeCoverage(json, series)).iterator();
+    array(texts.next(), series, Batch::times, pieces);
+    for (int column : series.present.stream().toArray()) {
+      array(texts.next(), series, batch -> batch.cells().get(column), pieces);
     }
-    pieces.add(ResponsePart.of("}}"));
-    series.present.stream()
-        .filter(column -> column >= parameters.size())
-        .forEach(
-            note -> array("," + keys.get(note), series, batch -> batch.cells().get(note), pieces));
-    pieces.add(ResponsePart.of("}"));
+    pieces.add(ResponsePart.of(texts.next()));
+  }
+
+  /** Leaves a gap for the times, and one for each column that is present. */
+  private void writeCoverage(JsonGenerator json, PositionSeries series) throws IOException {
+    json.writeStringField("type", "Coverage");
+    writeLocation(json, series.location);
+    json.writeObjectField("domain", domain(series.position));
+    json.writeObjectFieldStart("ranges");
+    for (int column : parametersIn(series.present)) {
+      json.writeObjectFieldStart(key(column));
+      json.writeStringField("type", "NdArray");
+      json.writeStringField("dataType", parameters.get(column).isText() ? "string" : "float");
+      json.writeObjectField("axisNames", List.of("t"));
+      json.writeObjectField("shape", List.of(series.rows()));
+      JsonText.gap(json, "values");
+      json.writeEndObject();
+    }
+    json.writeEndObject();
+    for (int note : series.present.stream().filter(at -> at >= parameters.size()).toArray()) {
+      JsonText.gap(json, key(note));
+    }
+  }
+
+  /** Without a position, the domain has only the time axis and no type. */
+  private static Members domain(@Nullable Point at) {
+    return json -> {
+      json.writeStringField("type", "Domain");
+      JsonText.optional(json, "domainType", at == null ? null : "PointSeries");
+      json.writeObjectField("referencing", at == null ? List.of(TIME) : List.of(SPACE, TIME));
+      json.writeObjectFieldStart("axes");
+      if (at != null) {
+        json.writeObjectField("x", Map.of("values", List.of(at.longitude())));
+        json.writeObjectField("y", Map.of("values", List.of(at.latitude())));
+      }
+      json.writeObjectFieldStart("t");
+      JsonText.gap(json, "values");
+      json.writeEndObject();
+      json.writeEndObject();
+    };
+  }
+
+  private static void writeLocation(JsonGenerator json, Location location) throws IOException {
+    json.writeStringField("mesohub:location", location.id());
+    json.writeStringField("mesohub:name", location.name());
   }
 
   private static void array(
@@ -137,26 +169,31 @@ final class SeriesWriter {
   }
 
   private void features(PositionSeries series, List<ResponsePart> pieces) {
-    Json station =
-        Json.of("mesohub:location", series.location.id())
-            .and("mesohub:name", series.location.name());
-    String opening =
-        "{\"type\":\"Feature\",\"geometry\":%s,\"properties\":%s"
-            .formatted(Point.geometry(series.position), station.opening("datetime"));
     int[] columns = series.present.stream().toArray();
+    List<String> texts =
+        JsonText.template(json -> {
+          json.writeStringField("type", "Feature");
+          json.writeObjectField("geometry", Point.geometry(series.position));
+          json.writeObjectFieldStart("properties");
+          writeLocation(json, series.location);
+          JsonText.gap(json, "datetime");
+          for (int column : columns) {
+            JsonText.gap(json, key(column));
+          }
+          json.writeEndObject();
+        });
     for (int i = 0; i < series.runs.size(); i++) {
       Run run = series.runs.get(i);
       boolean continues = i > 0;
       pieces.add(out -> {
         for (int row = run.from(); row < run.to(); row++) {
-          out.append(continues || row > run.from() ? ",\n" + opening : opening);
+          out.append(continues || row > run.from() ? ",\n" + texts.getFirst() : texts.getFirst());
           value(run.batch().times(), row, out);
-          for (int column : columns) {
-            out.append(',');
-            out.append(keys.get(column));
-            value(run.batch().cells().get(column), row, out);
+          for (int at = 0; at < columns.length; at++) {
+            out.append(texts.get(at + 1));
+            value(run.batch().cells().get(columns[at]), row, out);
           }
-          out.append("}}");
+          out.append(texts.getLast());
         }
       });
     }

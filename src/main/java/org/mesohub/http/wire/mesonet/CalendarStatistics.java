@@ -117,8 +117,9 @@ record CalendarStatistics(
     if (sensors.isEmpty()) {
       return null;
     }
-    return "\"STATISTICS\":"
-        + JsonText.object(json -> {
+    return JsonText.member(
+        "STATISTICS",
+        json -> {
           for (Map.Entry<Sensor, List<Figures>> sensor : sensors.entrySet()) {
             json.writeArrayFieldStart(sensor.getKey().series());
             for (Figures result : sensor.getValue()) {

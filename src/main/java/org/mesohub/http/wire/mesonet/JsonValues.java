@@ -42,6 +42,14 @@ final class JsonValues {
     return digits.contains(".") ? digits : digits + ".0";
   }
 
+  static void periodOfRecord(JsonGenerator json, @Nullable String start, @Nullable String end)
+      throws IOException {
+    json.writeObjectFieldStart("PERIOD_OF_RECORD");
+    json.writeStringField("start", start);
+    json.writeStringField("end", end);
+    json.writeEndObject();
+  }
+
   /** A text for {@link JsonGenerator#writeString(String)}, which writes null as null. */
   static @Nullable String time(TimeText format, Site site, double micros) {
     return Double.isNaN(micros) ? null : format.text((long) micros, site);

@@ -513,16 +513,16 @@ public final class MesonetAnswer {
     if (request.isTable()) {
       return;
     }
-    out.append("],");
-    MesonetText.summary(out, objects, notes);
-    out.append(',');
-    quality.append(out);
-    if (request.product() instanceof Product.Summary summary) {
-      out.append(summary.legend());
-    }
-    out.append(",\"UNITS\":");
-    MesonetText.units(out, units);
-    out.append("}\n");
+    MesonetText.end(
+        out,
+        rest -> {
+          MesonetText.summary(rest, objects, notes);
+          quality.write(rest);
+          if (request.product() instanceof Product.Summary summary) {
+            summary.writeLegend(rest);
+          }
+          MesonetText.units(rest, units);
+        });
   }
 
   /** Whether {@link #breakOff} can end it: elsewhere nobody looks for a summary. */
@@ -532,9 +532,7 @@ public final class MesonetAnswer {
 
   /** The same with another {@code RESPONSE_CODE}. */
   public void breakOff(ByteBuilder out, int code, String why) {
-    out.append("],");
-    MesonetText.incomplete(out, objects, code, why);
-    out.append("}\n");
+    MesonetText.end(out, rest -> MesonetText.incomplete(rest, objects, code, why));
   }
 
   /** Rows times sensors that are held, or what takes as much memory. */

@@ -1,5 +1,7 @@
 package org.mesohub.http.wire.mesonet;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -8,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
+import org.mesohub.format.JsonText.Members;
 import org.mesohub.http.wire.Params;
 import org.mesohub.http.wire.Site;
 import org.mesohub.http.wire.mesonet.StationFilter.Found;
@@ -50,23 +53,31 @@ public final class MesonetText {
   private MesonetText() {}
 
   /** {@code "SUMMARY":{...}} of an answer that went well. */
-  static void summary(ByteBuilder out, int objects, Map<String, String> notes) {
-    summary(out, objects, objects == 0 ? 2 : 1, objects == 0 ? NOTHING_FOUND : "OK", notes);
+  static void summary(JsonGenerator json, int objects, Map<String, String> notes)
+      throws IOException {
+    summary(json, objects, objects == 0 ? 2 : 1, objects == 0 ? NOTHING_FOUND : "OK", notes);
   }
 
   /** The same of an answer that ends early: clients look at the code before they use stations. */
-  static void incomplete(ByteBuilder out, int objects, int code, String why) {
+  static void incomplete(JsonGenerator json, int objects, int code, String why) throws IOException {
     String message = "Incomplete: stations are missing after these %d. ".formatted(objects) + why;
-    summary(out, objects, code, message, Map.of());
+    summary(json, objects, code, message, Map.of());
   }
 
   private static void summary(
-      ByteBuilder out, int objects, int code, String message, Map<String, String> notes) {
-    out.append(
-        "\"SUMMARY\":{\"NUMBER_OF_OBJECTS\":%d,\"RESPONSE_CODE\":%d,\"RESPONSE_MESSAGE\":%s"
-            .formatted(objects, code, JsonText.quote(message)));
-    notes.forEach((name, json) -> out.append(",\"" + name + "\":" + json));
-    out.append('}');
+      JsonGenerator json, int objects, int code, String message, Map<String, String> notes)
+      throws IOException {
+    json.writeObjectFieldStart("SUMMARY");
+    json.writeNumberField("NUMBER_OF_OBJECTS", objects);
+    json.writeNumberField("RESPONSE_CODE", code);
+    json.writeStringField("RESPONSE_MESSAGE", message);
+    JsonText.encoded(json, notes);
+    json.writeEndObject();
+  }
+
+  /** Ends the array of stations, and the response with the members that follow it. */
+  static void end(ByteBuilder out, Members members) {
+    out.append("]," + JsonText.members(members) + "}\n");
   }
 
   /**
@@ -80,11 +91,7 @@ public final class MesonetText {
 
   /** A refusal with a given {@code RESPONSE_CODE}. */
   public static String refusal(int code, String message) {
-    var out = new ByteBuilder(256);
-    out.append('{');
-    summary(out, 0, code, message, Map.of());
-    out.append("}\n");
-    return out.toString();
+    return JsonText.object(json -> summary(json, 0, code, message, Map.of())) + "\n";
   }
 
   /** The same with further members for the summary: name → JSON. */
@@ -93,16 +100,12 @@ public final class MesonetText {
     var json = new StationJson(request, stations);
     var out = new ByteBuilder(512 * (1 + stations.size()));
     out.append(json.head());
-    int objects = 0;
-    for (Found found : stations) {
-      if (json.tells(found.site())) {
-        out.append(objects++ == 0 ? "" : ",\n");
-        json.station(found, null, null, out);
-      }
+    List<Found> told = stations.stream().filter(found -> json.tells(found.site())).toList();
+    for (int at = 0; at < told.size(); at++) {
+      out.append(at == 0 ? "" : ",\n");
+      json.station(told.get(at), null, null, out);
     }
-    out.append("],");
-    summary(out, objects, notes);
-    out.append("}\n");
+    end(out, rest -> summary(rest, told.size(), notes));
     return out;
   }
 
@@ -115,7 +118,7 @@ public final class MesonetText {
 
   /** All variables that may be asked for. */
   public static ByteBuilder variables() {
-    var objects = new ArrayList<String>();
+    var objects = new ArrayList<Members>();
     var units = MesonetUnits.parse(Params.parse(null));
     for (Map.Entry<String, Named> entry : VariableDictionary.names(Sensor.SOURCE).entrySet()) {
       Named named = entry.getValue();
@@ -126,13 +129,14 @@ public final class MesonetText {
           named.variable().kind() == ValueKind.TEXT
               ? "text"
               : MesonetUnits.label(units.of(named.variable()));
-      objects.add(
-          "{%s:{\"long_name\":%s,\"unit\":%s,\"vid\":\"%d\"}}"
-              .formatted(
-                  JsonText.quote(entry.getKey()),
-                  JsonText.quote(named.variable().id().replace('_', ' ')),
-                  JsonText.quote(unit),
-                  objects.size() + 1));
+      String id = Integer.toString(objects.size() + 1);
+      objects.add(json -> {
+        json.writeObjectFieldStart(entry.getKey());
+        json.writeStringField("long_name", named.variable().id().replace('_', ' '));
+        json.writeStringField("unit", unit);
+        json.writeStringField("vid", id);
+        json.writeEndObject();
+      });
     }
     return list("VARIABLES", objects, Map.of());
   }
@@ -145,16 +149,15 @@ public final class MesonetText {
     params.choice("output", "json");
     Choice names = Choice.of(params.list("shortname"));
     Choice ids = Choice.of(params.list("id"));
-    var objects = new ArrayList<String>();
+    var objects = new ArrayList<Members>();
     for (Checks.Check check : Checks.Check.values()) {
       if (names.has(check.shortName) && ids.has(check.id)) {
-        objects.add(
-            "{\"SOURCE_ID\":%s,\"SHORTNAME\":%s,\"ID\":%s,\"NAME\":%s}"
-                .formatted(
-                    JsonText.quote(check.sourceId),
-                    JsonText.quote(check.shortName),
-                    JsonText.quote(check.id),
-                    JsonText.quote(check.longName)));
+        objects.add(json -> {
+          json.writeStringField("SOURCE_ID", check.sourceId);
+          json.writeStringField("SHORTNAME", check.shortName);
+          json.writeStringField("ID", check.id);
+          json.writeStringField("NAME", check.longName);
+        });
       }
     }
     return list("QCTYPES", objects, Map.of());
@@ -165,16 +168,17 @@ public final class MesonetText {
     params.allow(Set.of("token", "apikey", "id", "output"));
     params.choice("output", "json");
     Choice ids = Choice.of(params.list("id"));
-    var objects = new ArrayList<String>();
+    var objects = new ArrayList<Members>();
     for (int i = 0; i < NETWORK_TYPES.size(); i++) {
       String id = Integer.toString(i + 1);
+      Map.Entry<String, String> type = NETWORK_TYPES.get(i);
       if (ids.has(id)) {
-        objects.add(
-            "{\"PERIOD_OF_RECORD\":{\"start\":null,\"end\":null},\"DESCRIPTION\":%s,\"ID\":\"%s\",\"NAME\":%s}"
-                .formatted(
-                    JsonText.quote(NETWORK_TYPES.get(i).getValue()),
-                    id,
-                    JsonText.quote(NETWORK_TYPES.get(i).getKey())));
+        objects.add(json -> {
+          JsonValues.periodOfRecord(json, null, null);
+          json.writeStringField("DESCRIPTION", type.getValue());
+          json.writeStringField("ID", id);
+          json.writeStringField("NAME", type.getKey());
+        });
       }
     }
     return list("MNETCAT", objects, Map.of());
@@ -190,22 +194,32 @@ public final class MesonetText {
       }
     }
     List<NetworkSummary> shown = wanted.sorted(byId.values());
-    return list("MNET", shown.stream().map(one -> one.json(wanted.times())).toList(), notes);
+    return list(
+        "MNET",
+        shown.stream().<Members>map(one -> json -> one.write(json, wanted.times())).toList(),
+        notes);
   }
 
   /** A response that consists of one array of JSON objects and the summary. */
-  private static ByteBuilder list(String name, List<String> objects, Map<String, String> notes) {
+  private static ByteBuilder list(String name, List<Members> objects, Map<String, String> notes) {
     var out = new ByteBuilder(256 * (1 + objects.size()));
-    out.append("{\"" + name + "\":[" + String.join(",\n", objects) + "],");
-    summary(out, objects.size(), notes);
-    out.append("}\n");
+    JsonText.append(
+        out,
+        json -> {
+          json.writeObjectField(name, objects);
+          summary(json, objects.size(), notes);
+        });
+    out.append('\n');
     return out;
   }
 
-  static void units(ByteBuilder out, Map<String, String> units) {
-    out.append("{\"position\":\"m\",\"elevation\":\"ft\"");
-    units.forEach(
-        (name, unit) -> out.append("," + JsonText.quote(name) + ":" + JsonText.quote(unit)));
-    out.append('}');
+  static void units(JsonGenerator json, Map<String, String> units) throws IOException {
+    json.writeObjectFieldStart("UNITS");
+    json.writeStringField("position", "m");
+    json.writeStringField("elevation", "ft");
+    for (Map.Entry<String, String> unit : units.entrySet()) {
+      json.writeStringField(unit.getKey(), unit.getValue());
+    }
+    json.writeEndObject();
   }
 }

@@ -91,8 +91,9 @@ record MinMax(int days, long nowMicros, String dayZone, String timeZone) impleme
     var times = new TimeText(request.times().pattern(), timeZone.equals("local"));
     var taken = new HashSet<String>();
     latest.forEach(sensor -> taken.add(sensor.value()));
-    return "\"MINMAX\":"
-        + JsonText.object(json -> {
+    return JsonText.member(
+        "MINMAX",
+        json -> {
           for (Map.Entry<Sensor, List<Figures>> sensor : extremes.entrySet()) {
             if (!sensor.getValue().get(0).isDirection()) {
               json.writeObjectFieldStart(named(sensor.getKey(), latest, taken).value());

@@ -1,8 +1,10 @@
 package org.mesohub.http.wire.mesonet;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.time.ZoneOffset;
 import java.util.Comparator;
-import org.mesohub.format.JsonText;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.http.wire.Site;
 
 /** A network in numbers. */
@@ -51,30 +53,26 @@ final class NetworkSummary {
     return active > 0 ? "active" : "inactive";
   }
 
-  String json(TimeText times) {
-    return ("{\"ID\":%s,\"SHORTNAME\":%s,\"LONGNAME\":%s,\"URL\":null,\"CATEGORY\":null,"
-            + "\"PERIOD_OF_RECORD\":{\"start\":%s,\"end\":%s},"
-            + "\"LAST_OBSERVATION\":%s,\"PERIOD_CHECKED\":%d,\"TOTAL_STATIONS\":%d,"
-            + "\"ACTIVE_STATIONS\":%d,\"REPORTING_STATIONS\":%d,\"TOTAL_RESTRICTED\":0,"
-            + "\"ACTIVE_RESTRICTED\":0,\"PERCENT_ACTIVE\":%s,"
-            + "\"PERCENT_REPORTING\":%s}")
-        .formatted(
-            JsonText.quote(ApiIds.network(id)),
-            JsonText.quote(shortName),
-            JsonText.quote(name()),
-            time(firstMicros, times),
-            time(lastMicros, times),
-            time(lastMicros, times),
-            PERIOD_MINUTES,
-            stations,
-            active,
-            reporting,
-            percent(active, stations),
-            percent(reporting, active));
+  void write(JsonGenerator json, TimeText times) throws IOException {
+    json.writeStringField("ID", ApiIds.network(id));
+    json.writeStringField("SHORTNAME", shortName);
+    json.writeStringField("LONGNAME", name());
+    json.writeNullField("URL");
+    json.writeNullField("CATEGORY");
+    JsonValues.periodOfRecord(json, time(firstMicros, times), time(lastMicros, times));
+    json.writeStringField("LAST_OBSERVATION", time(lastMicros, times));
+    json.writeNumberField("PERIOD_CHECKED", PERIOD_MINUTES);
+    json.writeNumberField("TOTAL_STATIONS", stations);
+    json.writeNumberField("ACTIVE_STATIONS", active);
+    json.writeNumberField("REPORTING_STATIONS", reporting);
+    json.writeNumberField("TOTAL_RESTRICTED", 0);
+    json.writeNumberField("ACTIVE_RESTRICTED", 0);
+    json.writeNumberField("PERCENT_ACTIVE", percent(active, stations));
+    json.writeNumberField("PERCENT_REPORTING", percent(reporting, active));
   }
 
-  private String time(long micros, TimeText times) {
-    return firstMicros > lastMicros ? "null" : JsonText.quote(times.text(micros, ZoneOffset.UTC));
+  private @Nullable String time(long micros, TimeText times) {
+    return firstMicros > lastMicros ? null : times.text(micros, ZoneOffset.UTC);
   }
 
   private static double percent(int part, int all) {

@@ -144,8 +144,9 @@ record PrecipitationService(
       return null;
     }
     var writer = new TotalWriter(request.times(), site);
-    return "\"OBSERVATIONS\":"
-        + JsonText.object(json -> {
+    return JsonText.member(
+        "OBSERVATIONS",
+        json -> {
           if (mode.isEmpty()) {
             writer.writeNumbered(json, windows.get(0), totals.get(0));
           } else {

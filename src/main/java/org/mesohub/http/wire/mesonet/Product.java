@@ -1,5 +1,7 @@
 package org.mesohub.http.wire.mesonet;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -65,10 +67,8 @@ interface Product {
     /** The members for {@code showemptystations=1}. */
     String emptyMembers();
 
-    /** Members of the response, each after a comma. */
-    default String legend() {
-      return "";
-    }
+    /** Writes further members of the response. */
+    default void writeLegend(JsonGenerator json) throws IOException {}
   }
 
   /** A summary of the station's rows. */

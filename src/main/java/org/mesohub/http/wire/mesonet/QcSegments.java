@@ -1,5 +1,7 @@
 package org.mesohub.http.wire.mesonet;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -7,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.JsonText;
+import org.mesohub.format.JsonText.Members;
 import org.mesohub.http.wire.Params;
 import org.mesohub.http.wire.Site;
 import org.mesohub.http.wire.mesonet.Checks.Check;
@@ -39,7 +42,7 @@ record QcSegments(TimeRange range, Set<Check> flags, boolean inside) implements 
 
   @Override
   public @Nullable String members(MesonetRequest request, Site site, StationColumns series) {
-    var found = new ArrayList<String>();
+    var found = new ArrayList<Members>();
     TimeRange read = request.inputRange();
     List<Finding> findings = findings(site, series);
     for (int i : StationJson.present(series)) {
@@ -50,19 +53,18 @@ record QcSegments(TimeRange range, Set<Check> flags, boolean inside) implements 
         boolean isTruncated =
             (segment.start == first && site.firstMicros() < read.fromMicros())
                 || (segment.end == last && site.lastMicros() >= read.toMicros());
-        found.add(
-            JsonText.object(json -> {
-              json.writeStringField("sensor", sensor.name() + "_qc_" + sensor.number());
-              json.writeFieldName("qc_flag");
-              json.writeNumber(segment.flag.id);
-              json.writeStringField("start", request.times().text(segment.start, site));
-              json.writeStringField("end", request.times().text(segment.end, site));
-              json.writeBooleanField("is_open", segment.end == last);
-              json.writeBooleanField("is_truncated", isTruncated);
-            }));
+        found.add(json -> {
+          json.writeStringField("sensor", sensor.name() + "_qc_" + sensor.number());
+          json.writeFieldName("qc_flag");
+          json.writeNumber(segment.flag.id);
+          json.writeStringField("start", request.times().text(segment.start, site));
+          json.writeStringField("end", request.times().text(segment.end, site));
+          json.writeBooleanField("is_open", segment.end == last);
+          json.writeBooleanField("is_truncated", isTruncated);
+        });
       }
     }
-    return found.isEmpty() ? null : "\"QC\":[" + String.join(",", found) + "]";
+    return found.isEmpty() ? null : JsonText.members(json -> json.writeObjectField("QC", found));
   }
 
   /** Calms explain a resting vane. */
@@ -127,9 +129,9 @@ record QcSegments(TimeRange range, Set<Check> flags, boolean inside) implements 
   }
 
   @Override
-  public String legend() {
-    return QualitySummary.names("QC_SHORTNAMES", flags, flag -> flag.shortName)
-        + QualitySummary.names("QC_NAMES", flags, flag -> flag.longName)
-        + QualitySummary.names("QC_SOURCENAMES", flags, flag -> flag.sourceName);
+  public void writeLegend(JsonGenerator json) throws IOException {
+    QualitySummary.names(json, "QC_SHORTNAMES", flags, flag -> flag.shortName);
+    QualitySummary.names(json, "QC_NAMES", flags, flag -> flag.longName);
+    QualitySummary.names(json, "QC_SOURCENAMES", flags, flag -> flag.sourceName);
   }
 }

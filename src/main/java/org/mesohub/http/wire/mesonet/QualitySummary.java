@@ -1,12 +1,11 @@
 package org.mesohub.http.wire.mesonet;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import org.mesohub.format.ByteBuilder;
-import org.mesohub.format.JsonText;
 import org.mesohub.http.wire.mesonet.Checks.Check;
 
 /** Counts values that failed a check, for {@code QC_SUMMARY}. */
@@ -55,33 +54,35 @@ final class QualitySummary {
     return present;
   }
 
-  void append(ByteBuilder out) {
-    out.append(
-        "\"QC_SUMMARY\":{\"QC_CHECKS_APPLIED\":[%s],\"TOTAL_OBSERVATIONS_FLAGGED\":%d,"
-                .formatted(
-                    checks.applied().stream()
-                        .filter(check -> !Check.MANUAL.contains(check) || failed.contains(check))
-                        .sorted()
-                        .map(check -> JsonText.quote(check.shortName))
-                        .collect(Collectors.joining(",")),
-                    flagged)
-            + "\"PERCENT_OF_TOTAL_OBSERVATIONS_FLAGGED\":"
-            + Math.round(10_000.0 * flagged / Math.max(1, observations)) / 100.0);
+  void write(JsonGenerator json) throws IOException {
+    json.writeObjectFieldStart("QC_SUMMARY");
+    json.writeObjectField(
+        "QC_CHECKS_APPLIED",
+        checks.applied().stream()
+            .filter(check -> !Check.MANUAL.contains(check) || failed.contains(check))
+            .sorted()
+            .map(check -> check.shortName)
+            .toList());
+    json.writeNumberField("TOTAL_OBSERVATIONS_FLAGGED", flagged);
+    json.writeNumberField(
+        "PERCENT_OF_TOTAL_OBSERVATIONS_FLAGGED",
+        Math.round(10_000.0 * flagged / Math.max(1, observations)) / 100.0);
     if (checks.told() && !failed.isEmpty()) {
-      out.append(names("QC_NAMES", failed, check -> check.longName));
-      out.append(names("QC_SHORTNAMES", failed, check -> check.shortName));
-      out.append(names("QC_SOURCENAMES", failed, check -> check.sourceName));
+      names(json, "QC_NAMES", failed, check -> check.longName);
+      names(json, "QC_SHORTNAMES", failed, check -> check.shortName);
+      names(json, "QC_SOURCENAMES", failed, check -> check.sourceName);
     }
-    out.append('}');
+    json.writeEndObject();
   }
 
-  /** A member, after a comma, that has a name for the id of each check. */
-  static String names(String member, Collection<Check> checks, Function<Check, String> name) {
-    return ",\"%s\":".formatted(member)
-        + JsonText.object(json -> {
-          for (Check check : checks) {
-            json.writeStringField(check.id, name.apply(check));
-          }
-        });
+  /** Writes a member that has a name for the id of each check. */
+  static void names(
+      JsonGenerator json, String member, Collection<Check> checks, Function<Check, String> name)
+      throws IOException {
+    json.writeObjectFieldStart(member);
+    for (Check check : checks) {
+      json.writeStringField(check.id, name.apply(check));
+    }
+    json.writeEndObject();
   }
 }

@@ -39,8 +39,9 @@ record RangeStatistics(TimeRange range, @Nullable Climatology season, StatisticF
     if (sensors.isEmpty()) {
       return null;
     }
-    return "\"STATISTICS\":"
-        + JsonText.object(json -> {
+    return JsonText.member(
+        "STATISTICS",
+        json -> {
           for (Map.Entry<Sensor, List<Figures>> sensor : sensors.entrySet()) {
             Figures whole = sensor.getValue().get(0);
             json.writeObjectFieldStart(sensor.getKey().series());

@@ -1,11 +1,13 @@
 package org.mesohub.http.wire.mesonet;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Collectors;
-import org.mesohub.format.ByteBuilder;
-import org.mesohub.format.JsonText;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.JsonText.Members;
 import org.mesohub.http.wire.Site;
 import org.mesohub.http.wire.mesonet.MesonetRequest.Kind;
 import org.mesohub.http.wire.mesonet.StationFilter.Found;
@@ -57,7 +59,6 @@ final class StationAttributes {
   private final boolean feature;
   private final TimeText times;
   private final List<String> attributes;
-  private final List<String> prefixes = new ArrayList<>();
 
   /** SynopticPy fails on observations whose stations all have null for a coordinate. */
   private final String unknownCoordinate;
@@ -76,65 +77,63 @@ final class StationAttributes {
     if (options.complete()) {
       attributes.addAll(EXTENDED);
     }
-    for (String name : attributes) {
-      prefixes.add((prefixes.isEmpty() ? "\"" : ",\"") + spelled(name) + "\":");
-    }
   }
 
-  /** Appends at least one member, without a comma before or after. */
-  void append(Found found, String stid, ByteBuilder out) {
-    for (int i = 0; i < attributes.size(); i++) {
-      out.append(prefixes.get(i));
-      out.append(json(attributes.get(i), found, stid));
+  /** Writes at least one member. An empty text is written as null. */
+  void write(JsonGenerator json, Found found, String stid) throws IOException {
+    for (String name : attributes) {
+      write(json, name, value(name, found, stid));
     }
     List<Period> sitings = Sitings.changes(found.site());
     if (!sitings.isEmpty() && !Collections.disjoint(attributes, OF_SITINGS)) {
-      out.append("," + JsonText.quote(spelled("SITING")) + ":");
-      out.append(
-          sitings.stream()
-              .map(one -> json(one, found.site()))
-              .collect(Collectors.joining(",", "[", "]")));
+      write(json, "SITING", sitings.stream().map(one -> siting(one, found.site())).toList());
     }
   }
 
-  private String json(Period siting, Site site) {
-    return Sitings.members(siting, site, times).entrySet().stream()
-        .map(member -> JsonText.quote(spelled(member.getKey())) + ":" + text(member.getValue()))
-        .collect(Collectors.joining(",", "{", "}"));
+  private void write(JsonGenerator json, String name, @Nullable Object value) throws IOException {
+    json.writeObjectField(feature ? Choice.fold(name) : name, "".equals(value) ? null : value);
   }
 
-  private String spelled(String name) {
-    return feature ? Choice.fold(name) : name;
+  private Members siting(Period siting, Site site) {
+    return json -> {
+      for (Map.Entry<String, String> member : Sitings.members(siting, site, times).entrySet()) {
+        write(json, member.getKey(), member.getValue());
+      }
+    };
   }
 
-  private String json(String attribute, Found found, String stid) {
+  private @Nullable Object value(String attribute, Found found, String stid) {
     Site site = found.site();
     return switch (attribute) {
-      case "ID" -> text(ApiIds.station(site.key()));
-      case "STID" -> text(stid);
-      case "NAME" -> text(name(site));
+      case "ID" -> ApiIds.station(site.key());
+      case "STID" -> stid;
+      case "NAME" -> name(site);
       case "ELEVATION" -> coordinate(feet(site.elevation()));
       case "LATITUDE" -> coordinate(site.latitude());
       case "LONGITUDE" -> coordinate(site.longitude());
-      case "STATUS" -> text(site.activity());
-      case "MNET_ID" -> text(ApiIds.network(site.key().network()));
-      case "MNET_SHORTNAME", "SHORTNAME" -> text(ApiIds.shortName(site));
-      case "LONGNAME" -> text(networkName(site));
-      case "PROVIDERS" -> "[{\"name\":" + text(networkName(site)) + ",\"url\":\"\"}]";
-      case "STATE" -> text(site.state());
-      case "COUNTRY" -> text(site.country());
-      case "TIMEZONE" -> text(Times.name(Times.zone(site, site)));
+      case "STATUS" -> site.activity();
+      case "MNET_ID" -> ApiIds.network(site.key().network());
+      case "MNET_SHORTNAME", "SHORTNAME" -> ApiIds.shortName(site);
+      case "LONGNAME" -> networkName(site);
+      case "PROVIDERS" -> List.of(pair("name", networkName(site), "url", ""));
+      case "STATE" -> site.state();
+      case "COUNTRY" -> site.country();
+      case "TIMEZONE" -> Times.name(Times.zone(site, site));
       case "PERIOD_OF_RECORD" ->
-          "{\"start\":"
-              + time(site.firstMicros(), site)
-              + ",\"end\":"
-              + time(site.lastMicros(), site)
-              + "}";
-      case "UNITS" -> "{\"position\":\"m\",\"elevation\":\"ft\"}";
+          pair("start", time(site.firstMicros(), site), "end", time(site.lastMicros(), site));
+      case "UNITS" -> pair("position", "m", "elevation", "ft");
       case "DISTANCE" ->
-          Double.isNaN(found.miles()) ? "null" : "" + Math.round(found.miles() * 100) / 100.0;
-      case "RESTRICTED" -> "false";
-      default -> "null"; // terrain height and administrative regions are not stored
+          Double.isNaN(found.miles()) ? null : Math.round(found.miles() * 100) / 100.0;
+      case "RESTRICTED" -> false;
+      default -> null; // terrain height and administrative regions are not stored
+    };
+  }
+
+  private static Members pair(
+      String name, @Nullable String value, String otherName, @Nullable String otherValue) {
+    return json -> {
+      json.writeStringField(name, value);
+      json.writeStringField(otherName, otherValue);
     };
   }
 
@@ -153,15 +152,11 @@ final class StationAttributes {
     return site.networkName().isEmpty() ? site.key().network() : site.networkName();
   }
 
-  private String time(long micros, Site site) {
-    return site.rows() == 0 ? "null" : JsonText.quote(times.text(micros, site));
+  private @Nullable String time(long micros, Site site) {
+    return site.rows() == 0 ? null : times.text(micros, site);
   }
 
   private String coordinate(String value) {
-    return text(value.isEmpty() ? unknownCoordinate : value);
-  }
-
-  private static String text(String value) {
-    return value.isEmpty() ? "null" : JsonText.quote(value);
+    return value.isEmpty() ? unknownCoordinate : value;
   }
 }

@@ -1,10 +1,13 @@
 package org.mesohub.http.wire.mesonet;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
@@ -22,7 +25,10 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.StationTimeline;
 
-/** Writes stations as objects of {@code STATION}, with observations where there are some. */
+/**
+ * Writes stations as objects of {@code STATION}. Jackson writes what describes a station, and its
+ * observations are appended as bytes.
+ */
 final class StationJson {
   private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
 
@@ -33,6 +39,7 @@ final class StationJson {
   private static final int NUMBERS_STEP = 256;
 
   private final MesonetRequest request;
+  private final Map<Sensor, String> keys = new HashMap<>();
   private final Map<Sensor, byte[]> names = new HashMap<>();
 
   /** By variables, which many stations have in common. */
@@ -99,15 +106,8 @@ final class StationJson {
       feature(found, series, out);
       return;
     }
-    out.append('{');
-    attributes.append(found, ids.assign(site), out);
-    if (request.kind() == Kind.METADATA && request.showSensors()) {
-      out.append(",\"SENSOR_VARIABLES\":");
-      out.append(sensors.computeIfAbsent(site.variables(), StationJson::sensors));
-    }
-    if (request.product() instanceof Product.Summary) {
-      summarized(series, site, out);
-    } else if (request.kind() != Kind.METADATA) {
+    out.append('{' + JsonText.members(json -> describe(json, found, series)));
+    if (!(request.product() instanceof Product.Summary) && request.kind() != Kind.METADATA) {
       observations(series, site, out);
       boolean flagged = series != null && request.checks().told() && isFlagged(series);
       if (series != null && flagged && request.kind() == Kind.TIMESERIES) {
@@ -122,6 +122,23 @@ final class StationJson {
     out.append('}');
   }
 
+  private void describe(JsonGenerator json, Found found, @Nullable StationColumns series)
+      throws IOException {
+    Site site = found.site();
+    attributes.write(json, found, ids.assign(site));
+    if (request.kind() == Kind.METADATA && request.showSensors()) {
+      variables(json, "SENSOR_VARIABLES", site);
+    }
+    boolean isSummary = request.product() instanceof Product.Summary;
+    if (isSummary || request.kind() != Kind.METADATA) {
+      json.writeObjectFieldStart("SENSOR_VARIABLES");
+      if (series != null) {
+        sensors(json, series, isSummary ? summarized(series) : shown(series), site);
+      }
+      json.writeEndObject();
+    }
+  }
+
   /**
    * A feature as WindNinja reads it: flat properties in small letters, of each variable the first
    * sensor that has values, a list for each where a time series is asked for.
@@ -131,11 +148,13 @@ final class StationJson {
     out.append("{\"type\":\"Feature\",\"geometry\":{\"type\":\"Point\",\"coordinates\":[");
     out.append(Double.parseDouble(site.longitude()) + "," + Double.parseDouble(site.latitude()));
     out.append("]},\"properties\":{");
-    attributes.append(found, ids.assign(site), out);
-    if (request.showSensors()) {
-      out.append(",\"sensor_variables\":");
-      out.append(sensors.computeIfAbsent(site.variables(), StationJson::sensors));
-    }
+    out.append(
+        JsonText.members(json -> {
+          attributes.write(json, found, ids.assign(site));
+          if (request.showSensors()) {
+            variables(json, "sensor_variables", site);
+          }
+        }));
     if (series != null) {
       var told = new HashSet<String>();
       List<Integer> first =
@@ -186,33 +205,27 @@ final class StationJson {
    * {@code {"air_temp":{"air_temp_1":{}}}}, as lists of stations name sensors. How many there are
    * of a variable is known of observations only.
    */
-  private static String sensors(List<String> variables) {
-    return variables.stream()
-        .map(id -> Sensor.name(Column.decimal(id, 0, "")))
-        .distinct()
-        .map(name -> JsonText.quote(name) + ":{" + JsonText.quote(name + "_1") + ":{}}")
-        .collect(Collectors.joining(",", "{", "}"));
+  private void variables(JsonGenerator json, String member, Site site) throws IOException {
+    json.writeFieldName(member);
+    json.writeRawValue(sensors.computeIfAbsent(site.variables(), StationJson::variables));
   }
 
-  private void summarized(@Nullable StationColumns series, Site site, ByteBuilder out) {
-    out.append(",\"SENSOR_VARIABLES\":{");
-    if (series != null) {
-      List<Integer> shown =
-          reported(series).filter(i -> request.product().shows(series.sensors.get(i))).toList();
-      if (!shown.isEmpty()) {
-        sensors(series, shown, site, out);
-      }
+  private static String variables(List<String> ids) {
+    var sensors = new LinkedHashMap<String, Object>();
+    for (String id : ids) {
+      String name = Sensor.name(Column.decimal(id, 0, ""));
+      sensors.put(name, Map.of(name + "_1", Map.of()));
     }
-    out.append('}');
+    return JsonText.of(sensors);
+  }
+
+  private List<Integer> summarized(StationColumns series) {
+    return reported(series).filter(i -> request.product().shows(series.sensors.get(i))).toList();
   }
 
   private void observations(@Nullable StationColumns series, Site site, ByteBuilder out) {
     List<Integer> present = series == null ? List.of() : shown(series);
-    out.append(",\"SENSOR_VARIABLES\":{");
-    if (series != null && !present.isEmpty()) {
-      sensors(series, present, site, out);
-    }
-    out.append("},\"OBSERVATIONS\":{");
+    out.append(",\"OBSERVATIONS\":{");
     if (series != null && !present.isEmpty()) {
       if (request.kind() == Kind.TIMESERIES) {
         series(series, present, site, out);
@@ -223,37 +236,37 @@ final class StationJson {
     out.append('}');
   }
 
-  private void sensors(StationColumns series, List<Integer> present, Site site, ByteBuilder out) {
-    String open = "";
-    if (request.kind() == Kind.TIMESERIES) {
-      out.append("\"date_time\":{\"date_time\":{}}");
-      open = "-";
+  /** Adjacent sensors of one variable share an object. */
+  private void sensors(JsonGenerator json, StationColumns series, List<Integer> shown, Site site)
+      throws IOException {
+    if (request.kind() == Kind.TIMESERIES && !shown.isEmpty()) {
+      json.writeObjectField("date_time", Map.of("date_time", Map.of()));
     }
-    for (int i : present) {
-      Sensor sensor = series.sensors.get(i);
-      if (!sensor.name().equals(open)) {
-        out.append(open.isEmpty() ? "" : open.equals("-") ? "," : "},");
-        out.append("\"" + sensor.name() + "\":{");
-        open = sensor.name();
-      } else {
-        out.append(',');
+    for (int at = 0; at < shown.size(); ) {
+      String variable = series.sensors.get(shown.get(at)).name();
+      json.writeObjectFieldStart(variable);
+      while (at < shown.size() && series.sensors.get(shown.get(at)).name().equals(variable)) {
+        sensor(json, series, shown.get(at++), site);
       }
-      out.append(name(sensor));
-      out.append(":{\"position\":\"" + position(sensor, series, site) + "\"");
-      if (series.isAdjusted(i, TimeRange.ALL)) {
-        out.append(",\"adjusted\":true");
-      }
-      if (series.hasUnadjustable(i)) {
-        out.append(",\"unadjustable\":true");
-      }
-      if (!sensor.derivedFrom().isEmpty()) {
-        out.append(",\"derived_from\":");
-        list(
-            sensor.derivedFrom().size(), at -> out.append(name(sensor.derivedFrom().get(at))), out);
-      }
-      out.append('}');
+      json.writeEndObject();
     }
-    out.append('}');
+  }
+
+  private void sensor(JsonGenerator json, StationColumns series, int at, Site site)
+      throws IOException {
+    Sensor sensor = series.sensors.get(at);
+    json.writeObjectFieldStart(key(sensor));
+    json.writeStringField("position", position(sensor, series, site));
+    if (series.isAdjusted(at, TimeRange.ALL)) {
+      json.writeBooleanField("adjusted", true);
+    }
+    if (series.hasUnadjustable(at)) {
+      json.writeBooleanField("unadjustable", true);
+    }
+    if (!sensor.derivedFrom().isEmpty()) {
+      json.writeObjectField("derived_from", sensor.derivedFrom().stream().map(this::key).toList());
+    }
+    json.writeEndObject();
   }
 
   /** The level of a column, else the recorded height of its variable's only sensor. */
@@ -403,13 +416,15 @@ final class StationJson {
     }
   }
 
-  /** Quoted name of a series, or of a single value. */
+  /** The name of a series, or of a single value. */
+  private String key(Sensor sensor) {
+    return keys.computeIfAbsent(
+        sensor, one -> request.kind() == Kind.TIMESERIES ? one.series() : one.value());
+  }
+
   private byte[] name(Sensor sensor) {
     return names.computeIfAbsent(
-        sensor,
-        s ->
-            JsonText.quote(request.kind() == Kind.TIMESERIES ? s.series() : s.value())
-                .getBytes(StandardCharsets.UTF_8));
+        sensor, one -> JsonText.quote(key(one)).getBytes(StandardCharsets.UTF_8));
   }
 
   private void time(StationColumns series, int row, Site site, ByteBuilder out) {

@@ -1,7 +1,8 @@
 package org.mesohub.http.wire.overview;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -148,46 +149,45 @@ public final class OverviewWriter {
 
   private void writeJson(List<List<@Nullable Object>> page, boolean last, ByteBuilder out) {
     if (written == 0) {
-      out.append(jsonHead());
+      out.append(JsonText.template(this::writeHead).getFirst() + "[");
     }
-    List<byte[]> keys =
-        overview.headings().stream()
-            .map(one -> (JsonText.quote(one.name()) + ":").getBytes(StandardCharsets.UTF_8))
-            .toList();
     for (int row = 0; row < page.size(); row++) {
+      List<@Nullable Object> cells = page.get(row);
       out.append(written + row == 0 ? "\n" : ",\n");
-      for (int at = 0; at < keys.size(); at++) {
-        out.append(at == 0 ? '{' : ',');
-        out.append(keys.get(at));
-        out.append(json(page.get(row).get(at)));
-      }
-      Object findings = page.get(row).get(overview.indexOf("findings"));
-      out.append(",\"events\":" + json(OpenFindings.eventsOf(findings)));
-      List<Faults.OfSensor> faults = Faults.sensorsOf(findings);
-      out.append(faults.isEmpty() ? "}" : ",\"faults\":" + json(faults) + "}");
+      out.append(JsonText.object(json -> writeStation(json, cells)));
     }
     out.append(last ? "\n]}\n" : "");
   }
 
-  private String jsonHead() {
-    return "{\"time\":%s,\"total\":%s,\"counts\":{%s},\"unchecked\":%s,\"notices\":%s,\"typed_notices\":%s%s,\n\"units\":{%s},\n\"stations\":["
-        .formatted(
-            json(overview.timeMicros() / 1_000_000 * 1_000_000),
-            overview.total(),
-            overview.counts().entrySet().stream()
-                .map(count -> "\"" + count.getKey() + "\":" + count.getValue())
-                .collect(Collectors.joining(",")),
-            overview.unchecked(),
-            json(overview.notices()),
-            json(overview.typedNotices()),
-            overview.cluster().isEmpty()
-                ? ""
-                : ",\"cluster\":%s,\"incomplete\":%s"
-                    .formatted(json(overview.cluster()), json(overview.incomplete())),
-            overview.headings().stream()
-                .filter(one -> !one.unit().isEmpty())
-                .map(one -> json(one.name()) + ":" + json(one.unit()))
-                .collect(Collectors.joining(",")));
+  private void writeHead(JsonGenerator json) throws IOException {
+    member(json, "time", overview.timeMicros() / 1_000_000 * 1_000_000);
+    json.writeNumberField("total", overview.total());
+    json.writeObjectField("counts", overview.counts());
+    json.writeObjectField("unchecked", overview.unchecked());
+    member(json, "notices", overview.notices());
+    member(json, "typed_notices", overview.typedNotices());
+    if (!overview.cluster().isEmpty()) {
+      member(json, "cluster", overview.cluster());
+      member(json, "incomplete", overview.incomplete());
+    }
+    json.writeObjectFieldStart("units");
+    for (Heading one : overview.headings()) {
+      JsonText.optional(json, one.name(), one.unit());
+    }
+    json.writeEndObject();
+    JsonText.gap(json, "stations");
+  }
+
+  private void writeStation(JsonGenerator json, List<@Nullable Object> cells) throws IOException {
+    for (int at = 0; at < overview.headings().size(); at++) {
+      member(json, overview.headings().get(at).name(), cells.get(at));
+    }
+    Object findings = cells.get(overview.indexOf("findings"));
+    member(json, "events", OpenFindings.eventsOf(findings));
+    List<Faults.OfSensor> faults = Faults.sensorsOf(findings);
+    if (!faults.isEmpty()) {
+      member(json, "faults", faults);
+    }
   }
 
   private static String spelled(double number) {
@@ -205,51 +205,65 @@ public final class OverviewWriter {
     return text.contains("E") ? new BigDecimal(text).stripTrailingZeros().toPlainString() : text;
   }
 
-  private String json(@Nullable Object cell) {
-    if (cell instanceof Notice notice) {
-      return noticeJson.apply(notice);
+  private void member(JsonGenerator json, String name, @Nullable Object cell) throws IOException {
+    json.writeFieldName(name);
+    value(json, cell);
+  }
+
+  /** A {@code Long} is a time. */
+  private void value(JsonGenerator json, @Nullable Object cell) throws IOException {
+    switch (cell) {
+      case null -> json.writeNull();
+      case Double number -> json.writeNumber(spelled(number));
+      case Long time -> json.writeString(Timestamps.format(time));
+      case Notice notice -> json.writeRawValue(noticeJson.apply(notice));
+      case Event event -> writeEvent(json, event);
+      case Faults.OfSensor fault -> {
+        json.writeStartObject();
+        member(json, "sensor", fault.sensor());
+        member(json, "cause", fault.cause());
+        json.writeBooleanField("is_flagged", fault.isFlagged());
+        member(json, "finding", fault.phrase());
+        json.writeEndObject();
+      }
+      case Edit edit when edit.change() instanceof Change.Flag flag -> {
+        json.writeStartObject();
+        member(json, "variable", flag.variable());
+        member(json, "grade", flag.grade().name());
+        json.writeNumberField("from_us", edit.period().fromMicros());
+        json.writeNumberField("to_us", edit.period().toMicros());
+        json.writeEndObject();
+      }
+      case List<?> list -> {
+        json.writeStartArray();
+        for (Object item : list) {
+          value(json, item);
+        }
+        json.writeEndArray();
+      }
+      default -> json.writeString(cell.toString());
     }
-    if (cell instanceof Double number) {
-      return spelled(number);
-    }
-    if (cell instanceof Long time) {
-      return '"' + Timestamps.format(time) + '"';
-    }
-    if (cell instanceof Faults.OfSensor fault) {
-      return "{\"sensor\":%s,\"cause\":%s,\"is_flagged\":%s,\"finding\":%s}"
-          .formatted(
-              json(fault.sensor()), json(fault.cause()), fault.isFlagged(), json(fault.phrase()));
-    }
-    if (cell instanceof Event event) {
-      return "{\"from\":%s,\"to\":%s,\"ongoing\":%s,\"check\":%s,\"variables\":%s,\"text\":%s,\"dismissal\":%s,\"checks\":%s,\"notice\":%s,\"sensor\":%s,\"flags\":%s}"
-          .formatted(
-              json(event.fromMicros()),
-              json(event.toMicros()),
-              event.ongoing(),
-              json(event.cause().check()),
-              json(event.variables()),
-              json(event.text()),
-              json(Reviews.dismissal(event).text()),
-              json(Reviews.dismissalOf(event).checks()),
-              json(event.notice()),
-              json(Wording.label(event.cause().column())),
-              json(
-                  event.findings().stream()
-                      .map(one -> one.flag(Grade.BAD))
-                      .filter(Objects::nonNull)
-                      .toList()));
-    }
-    if (cell instanceof Edit edit && edit.change() instanceof Change.Flag flag) {
-      return "{\"variable\":%s,\"grade\":%s,\"from_us\":%s,\"to_us\":%s}"
-          .formatted(
-              json(flag.variable()),
-              json(flag.grade().name()),
-              edit.period().fromMicros(),
-              edit.period().toMicros());
-    }
-    if (cell instanceof List<?> list) {
-      return list.stream().map(this::json).collect(Collectors.joining(",", "[", "]"));
-    }
-    return cell == null ? "null" : JsonText.quote(cell.toString());
+  }
+
+  private void writeEvent(JsonGenerator json, Event event) throws IOException {
+    json.writeStartObject();
+    member(json, "from", event.fromMicros());
+    member(json, "to", event.toMicros());
+    json.writeBooleanField("ongoing", event.ongoing());
+    member(json, "check", event.cause().check());
+    member(json, "variables", event.variables());
+    member(json, "text", event.text());
+    member(json, "dismissal", Reviews.dismissal(event).text());
+    member(json, "checks", Reviews.dismissalOf(event).checks());
+    member(json, "notice", event.notice());
+    member(json, "sensor", Wording.label(event.cause().column()));
+    member(
+        json,
+        "flags",
+        event.findings().stream()
+            .map(one -> one.flag(Grade.BAD))
+            .filter(Objects::nonNull)
+            .toList());
+    json.writeEndObject();
   }
 }

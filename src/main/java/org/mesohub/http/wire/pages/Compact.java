@@ -1,9 +1,13 @@
 package org.mesohub.http.wire.pages;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import org.mesohub.format.ByteBuilder;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
@@ -27,46 +31,41 @@ final class Compact {
     return Double.NaN;
   }
 
-  /** Appends a coordinate to four decimals, which is 11 m; two would be 1 km. */
-  static void appendDegrees(ByteBuilder out, double degrees) {
-    out.append(BigDecimal.valueOf(Math.round(degrees * 10_000), 4).toPlainString());
+  /** A coordinate to four decimals, which is 11 m; two would be 1 km. */
+  static String degrees(double degrees) {
+    return BigDecimal.valueOf(Math.round(degrees * 10_000), 4).toPlainString();
   }
 
-  /** Appends a number in JSON; null for NaN. */
-  static void append(ByteBuilder out, double value) {
+  /** A number in JSON; {@code "null"} for NaN. */
+  static String json(double value) {
     double scaled = value * SCALE;
     if (!(Math.abs(scaled) < DIGITS_MAX)) {
-      out.append("null");
-      return;
+      return "null";
     }
     long digits = Math.round(scaled);
     boolean inexact = Math.abs(scaled - digits) > 1e-6 || (digits == 0 && value != 0);
     if (inexact && Math.abs(value) < 0.1) {
       // A trace, or 0.1 mm in inches, must not become 0.
-      out.append(BigDecimal.valueOf(value).round(SMALL).stripTrailingZeros().toPlainString());
-      return;
+      return BigDecimal.valueOf(value).round(SMALL).stripTrailingZeros().toPlainString();
     }
     if (inexact && (Math.abs(digits % 10) == 5 || Math.abs(digits % SCALE) == 50)) {
       // The pages round again, and would turn 8.746 into 8.8 by way of 8.75.
-      out.append(
-          BigDecimal.valueOf(value)
-              .setScale(6, RoundingMode.HALF_EVEN)
-              .stripTrailingZeros()
-              .toPlainString());
-      return;
+      return BigDecimal.valueOf(value)
+          .setScale(6, RoundingMode.HALF_EVEN)
+          .stripTrailingZeros()
+          .toPlainString();
     }
-    if (digits < 0) {
-      out.append('-');
-      digits = -digits;
+    return BigDecimal.valueOf(digits, 2).stripTrailingZeros().toPlainString();
+  }
+
+  /** Writes an array whose items a function spells as JSON. */
+  static <T extends @Nullable Object> void array(
+      JsonGenerator json, String name, List<T> items, Function<T, String> spelled)
+      throws IOException {
+    json.writeArrayFieldStart(name);
+    for (T item : items) {
+      json.writeRawValue(spelled.apply(item));
     }
-    out.append(Long.toString(digits / SCALE));
-    int rest = (int) (digits % SCALE);
-    if (rest > 0) {
-      out.append('.');
-      out.append((char) ('0' + rest / 10));
-      if (rest % 10 > 0) {
-        out.append((char) ('0' + rest % 10));
-      }
-    }
+    json.writeEndArray();
   }
 }

@@ -1,11 +1,13 @@
 package org.mesohub.http.wire.pages;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -105,26 +107,20 @@ public final class Corrections {
     return found;
   }
 
-  /** Appends them as a JSON array. */
-  public void append(ByteBuilder out) {
-    out.append('[');
-    String separator = "";
+  /** Writes them as the member {@code corrections}. */
+  public void write(JsonGenerator json) throws IOException {
+    json.writeArrayFieldStart("corrections");
     for (Correction one : found.subList(Math.max(0, found.size() - TOLD_MAX), found.size())) {
-      out.append(separator);
-      out.append(
-          "{\"time\":%d,\"variable\":%s,\"interval\":%d,\"level\":%s,\"sensor\":%d,\"was\":%s,\"now\":%s,\"since\":%d,\"source\":%s}"
-              .formatted(
-                  Math.floorDiv(one.timeMicros(), 1_000_000),
-                  JsonText.quote(one.column().variable()),
-                  one.column().intervalSeconds(),
-                  JsonText.quote(one.column().level()),
-                  one.column().sensor(),
-                  SeriesTable.json(one.was()),
-                  SeriesTable.json(one.now()),
-                  Math.floorDiv(one.sinceMicros(), 1_000_000),
-                  JsonText.quote(one.source())));
-      separator = ",\n";
+      json.writeStartObject();
+      json.writeNumberField("time", Math.floorDiv(one.timeMicros(), 1_000_000));
+      json.writeStringField("variable", one.column().variable());
+      SeriesTable.writeChannel(json, one.column());
+      JsonText.encoded(json, Map.of("was", SeriesTable.json(one.was())));
+      JsonText.encoded(json, Map.of("now", SeriesTable.json(one.now())));
+      json.writeNumberField("since", Math.floorDiv(one.sinceMicros(), 1_000_000));
+      json.writeStringField("source", one.source());
+      json.writeEndObject();
     }
-    out.append(']');
+    json.writeEndArray();
   }
 }

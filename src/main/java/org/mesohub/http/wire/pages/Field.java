@@ -1,15 +1,14 @@
 package org.mesohub.http.wire.pages;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
@@ -169,6 +168,14 @@ public final class Field {
    * @param notes further members: name → JSON
    */
   public ByteBuilder json(List<Site> sites, Map<String, String> notes) {
+    var out = new ByteBuilder(64 * (sites.size() + 16));
+    JsonText.append(out, json -> write(json, sites, notes));
+    out.append('\n');
+    return out;
+  }
+
+  private void write(JsonGenerator json, List<Site> sites, Map<String, String> notes)
+      throws IOException {
     int interval = 0;
     Map<StationKey, Value> values = Map.of();
     for (Map.Entry<Integer, Map<StationKey, Value>> entry : byInterval.entrySet()) {
@@ -187,37 +194,32 @@ public final class Field {
     boolean alike = shown.size() == 1 && shown.get(0).variable().equals(request.variable());
     interval = alike ? shown.get(0).intervalSeconds() : interval;
     List<Dot> dots = dots(sites, values);
-    var out = new ByteBuilder(64 * (dots.size() + 16));
-    out.append(
-        "{\"variable\":%s,\"unit\":%s,\"interval\":%d,\"time\":\"%s\",\"within\":%d"
-            .formatted(
-                JsonText.quote(request.variable()),
-                JsonText.quote(targets.isEmpty() ? "" : targets.get(0).unit()),
-                interval,
-                Timestamps.format(request.timeMicros()),
-                request.withinMinutes()));
+    json.writeStringField("variable", request.variable());
+    json.writeStringField("unit", targets.isEmpty() ? "" : targets.get(0).unit());
+    json.writeNumberField("interval", interval);
+    json.writeStringField("time", Timestamps.format(request.timeMicros()));
+    json.writeNumberField("within", request.withinMinutes());
     if (!alike && !shown.isEmpty()) {
-      texts(out, "mixed", shown.stream().map(TableColumns::name).toList());
+      json.writeObjectField("mixed", shown.stream().map(TableColumns::name).toList());
     }
-    columns(dots, out);
-    notes.forEach((name, json) -> out.append(",\"" + name + "\":" + json));
-    networks(sites, dots, out);
-    texts(out, "station", dots.stream().map(dot -> dot.key().station()).toList());
+    columns(dots, json);
+    JsonText.encoded(json, notes);
+    networks(sites, dots, json);
+    json.writeObjectField("station", dots.stream().map(dot -> dot.key().station()).toList());
     if (dots.stream().anyMatch(dot -> !dot.name().isEmpty())) {
-      texts(out, "name", dots.stream().map(Dot::name).toList());
+      json.writeObjectField("name", dots.stream().map(Dot::name).toList());
     }
-    array(out, "latitude", dots, dot -> Compact.appendDegrees(out, dot.latitude()));
-    array(out, "longitude", dots, dot -> Compact.appendDegrees(out, dot.longitude()));
-    numbers(out, "value", dots, dot -> dot.value() == null ? Double.NaN : dot.value().number());
-    numbers(out, "minutes", dots, this::minutes);
+    Compact.array(json, "latitude", dots, dot -> Compact.degrees(dot.latitude()));
+    Compact.array(json, "longitude", dots, dot -> Compact.degrees(dot.longitude()));
+    numbers(json, "value", dots, dot -> dot.value() == null ? Double.NaN : dot.value().number());
+    numbers(json, "minutes", dots, this::minutes);
     if (values.values().stream().anyMatch(Value::derived)) {
-      numbers(out, "derived", dots, dot -> dot.value() != null && dot.value().derived() ? 1 : 0);
+      numbers(json, "derived", dots, dot -> dot.value() != null && dot.value().derived() ? 1 : 0);
     }
     if (request.isWind()) {
-      numbers(out, "from", dots, dot -> dot.value() == null ? Double.NaN : dot.value().direction());
+      numbers(
+          json, "from", dots, dot -> dot.value() == null ? Double.NaN : dot.value().direction());
     }
-    out.append("}\n");
-    return out;
   }
 
   private double minutes(Dot dot) {
@@ -254,25 +256,25 @@ public final class Field {
    * {@code columns}: variable, level and interval of the values; if there are several, {@code
    * column}: per station the position there.
    */
-  private static void columns(List<Dot> dots, ByteBuilder out) {
+  private static void columns(List<Dot> dots, JsonGenerator json) throws IOException {
     Map<Column, Integer> positions = new LinkedHashMap<>();
     for (Dot dot : dots) {
       if (dot.value() != null) {
         positions.putIfAbsent(dot.value().source(), positions.size());
       }
     }
-    out.append(
-        positions.keySet().stream()
-            .map(one ->
-                "{\"variable\":%s,\"level\":%s,\"interval\":%d}"
-                    .formatted(
-                        JsonText.quote(one.variable()),
-                        JsonText.quote(one.level()),
-                        one.intervalSeconds()))
-            .collect(Collectors.joining(",", ",\"columns\":[", "]")));
+    json.writeArrayFieldStart("columns");
+    for (Column one : positions.keySet()) {
+      json.writeStartObject();
+      json.writeStringField("variable", one.variable());
+      json.writeStringField("level", one.level());
+      json.writeNumberField("interval", one.intervalSeconds());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
     if (positions.size() > 1) {
       numbers(
-          out,
+          json,
           "column",
           dots,
           dot ->
@@ -281,34 +283,22 @@ public final class Field {
   }
 
   /** {@code networks}: id and name of each; {@code network}: per station the position there. */
-  private static void networks(List<Site> sites, List<Dot> dots, ByteBuilder out) {
+  private static void networks(List<Site> sites, List<Dot> dots, JsonGenerator json)
+      throws IOException {
     Map<String, String> names = new HashMap<>();
     sites.forEach(site -> names.putIfAbsent(site.key().network(), site.networkName()));
     Map<String, Integer> positions = new LinkedHashMap<>();
     dots.forEach(dot -> positions.putIfAbsent(dot.key().network(), positions.size()));
-    Function<String, String> pair =
-        id -> "[" + JsonText.quote(id) + "," + JsonText.quote(names.getOrDefault(id, "")) + "]";
-    array(out, "networks", List.copyOf(positions.keySet()), id -> out.append(pair.apply(id)));
-    array(out, "network", dots, dot -> out.append("" + positions.get(dot.key().network())));
-  }
-
-  private static void texts(ByteBuilder out, String name, List<String> texts) {
-    array(out, name, texts, text -> out.append(JsonText.quote(text)));
+    json.writeObjectField(
+        "networks",
+        positions.keySet().stream().map(id -> List.of(id, names.getOrDefault(id, ""))).toList());
+    json.writeObjectField(
+        "network", dots.stream().map(dot -> positions.get(dot.key().network())).toList());
   }
 
   private static void numbers(
-      ByteBuilder out, String name, List<Dot> dots, ToDoubleFunction<Dot> number) {
-    array(out, name, dots, dot -> Compact.append(out, number.applyAsDouble(dot)));
-  }
-
-  private static <T> void array(ByteBuilder out, String name, List<T> items, Consumer<T> append) {
-    out.append(",\"" + name + "\":[");
-    String separator = "";
-    for (T item : items) {
-      out.append(separator);
-      append.accept(item);
-      separator = ",";
-    }
-    out.append(']');
+      JsonGenerator json, String name, List<Dot> dots, ToDoubleFunction<Dot> number)
+      throws IOException {
+    Compact.array(json, name, dots, dot -> Compact.json(number.applyAsDouble(dot)));
   }
 }

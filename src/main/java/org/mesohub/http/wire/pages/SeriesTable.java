@@ -1,5 +1,7 @@
 package org.mesohub.http.wire.pages;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -7,11 +9,8 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
@@ -227,54 +226,42 @@ public final class SeriesTable {
   }
 
   /**
-   * Appends {@code "spacing":seconds,"impossible":{"variable":values left out...},
+   * Writes {@code "spacing":seconds,"impossible":{"variable":values left out...},
    * "time":[seconds...],"columns":[{...,"values":[...]}...]}. A column with marked values also has
    * the rows {@code bad}, {@code suspect} and {@code adjusted}. {@code badValues} has the values of
    * the rows {@code bad}, which are null in {@code values}. {@code stored} has the number of a
    * column's values before any is left out, and their first and last time.
    */
-  public void append(ByteBuilder out) {
-    out.append("\"spacing\":" + spacingSeconds() + ",");
-    out.append(
-        impossible.entrySet().stream()
-            .map(entry -> JsonText.quote(entry.getKey()) + ":" + entry.getValue())
-            .collect(Collectors.joining(",", "\"impossible\":{", "},")));
-    out.append("\"time\":");
-    array(out, times, time -> Long.toString(Math.floorDiv(time, 1_000_000)));
-    out.append(",\"columns\":[");
-    String separator = "";
+  public void write(JsonGenerator json) throws IOException {
+    json.writeNumberField("spacing", spacingSeconds());
+    json.writeObjectField("impossible", impossible);
+    Compact.array(json, "time", times, time -> Long.toString(Math.floorDiv(time, 1_000_000)));
+    json.writeArrayFieldStart("columns");
     for (Column column : columns()) {
-      out.append(separator);
-      describe(column, out);
+      json.writeStartObject();
+      json.writeStringField("variable", column.variable());
+      json.writeStringField("unit", column.unit());
+      writeChannel(json, column);
+      LongSummaryStatistics extent = stored.getOrDefault(column, new LongSummaryStatistics());
+      json.writeObjectFieldStart("stored");
+      json.writeNumberField("count", extent.getCount());
+      json.writeNumberField("first", Math.floorDiv(extent.getMin(), 1_000_000));
+      json.writeNumberField("last", Math.floorDiv(extent.getMax(), 1_000_000));
+      json.writeEndObject();
       List<@Nullable Object> values = values(column);
-      out.append(",\"stored\":" + extent(stored.getOrDefault(column, new LongSummaryStatistics())));
-      out.append(",\"badValues\":");
-      array(
-          out,
+      Compact.array(
+          json,
+          "badValues",
           marked(ValueMark.BAD, column),
           row -> json(values.get(row) instanceof Bad bad ? bad.value() : null));
-      out.append(",\"values\":");
-      array(out, values, value -> json(value instanceof Bad ? null : value));
-
+      Compact.array(json, "values", values, value -> json(value instanceof Bad ? null : value));
       for (String word : OF_RULES) {
         List<Integer> rows = marked(word, column);
-        if (!rows.isEmpty()) {
-          out.append(",\"" + word + "\":");
-          array(out, rows, String::valueOf);
-        }
+        JsonText.optional(json, word, rows.isEmpty() ? null : rows);
       }
-      out.append('}');
-      separator = ",\n";
+      json.writeEndObject();
     }
-    out.append(']');
-  }
-
-  private static String extent(LongSummaryStatistics times) {
-    return "{\"count\":%d,\"first\":%d,\"last\":%d}"
-        .formatted(
-            times.getCount(),
-            Math.floorDiv(times.getMin(), 1_000_000),
-            Math.floorDiv(times.getMax(), 1_000_000));
+    json.writeEndArray();
   }
 
   /** The runs of a column's values that have a mark, each as its first and last row. */
@@ -303,34 +290,15 @@ public final class SeriesTable {
         .toList();
   }
 
-  private static void describe(Column column, ByteBuilder out) {
-    out.append(
-        "{\"variable\":%s,\"unit\":%s,\"interval\":%d,\"level\":%s,\"sensor\":%d"
-            .formatted(
-                JsonText.quote(column.variable()),
-                JsonText.quote(column.unit()),
-                column.intervalSeconds(),
-                JsonText.quote(column.level()),
-                column.sensor()));
-  }
-
-  private static <T extends @Nullable Object> void array(
-      ByteBuilder out, List<T> values, Function<T, String> json) {
-    out.append('[');
-    String separator = "";
-    for (T value : values) {
-      out.append(separator);
-      out.append(json.apply(value));
-      separator = ",";
-    }
-    out.append(']');
+  static void writeChannel(JsonGenerator json, Column column) throws IOException {
+    json.writeNumberField("interval", column.intervalSeconds());
+    json.writeStringField("level", column.level());
+    json.writeNumberField("sensor", column.sensor());
   }
 
   static String json(@Nullable Object value) {
     if (value instanceof Double number) {
-      var text = new ByteBuilder(24);
-      Compact.append(text, number);
-      return text.toString();
+      return Compact.json(number);
     }
     return value == null ? "null" : JsonText.quote(value.toString());
   }

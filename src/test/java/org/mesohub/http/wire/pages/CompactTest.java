@@ -1,13 +1,11 @@
 package org.mesohub.http.wire.pages;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -18,6 +16,10 @@ class CompactTest {
   @ParameterizedTest
   @CsvSource({
     "0,0",
+    "-0.0,0",
+    "1000,1000",
+    "-12.5,-12.5",
+    "NaN,null",
     "0.0001,0.0001",
     "-0.004,-0.004",
     "0.00787401574,0.00787402",
@@ -26,16 +28,12 @@ class CompactTest {
     "0.123,0.12"
   })
   void onlyZeroBecomesZero(double value, String json) {
-    var out = new ByteBuilder(32);
-    Compact.append(out, value);
-    assertThat(new String(out.toBytes(), UTF_8)).isEqualTo(json);
+    assertThat(Compact.json(value)).isEqualTo(json);
   }
 
   @Test
   void coordinatesKeepFourDecimals() {
-    var out = new ByteBuilder(32);
-    Compact.appendDegrees(out, -41.68334);
-    assertThat(new String(out.toBytes(), UTF_8)).isEqualTo("-41.6833");
+    assertThat(Compact.degrees(-41.68334)).isEqualTo("-41.6833");
   }
 
   @Test
@@ -51,9 +49,7 @@ class CompactTest {
     var channels = new Channels(List.of(knots), List.of(Column.decimal("wind_speed", 0, "m/s")));
     ColumnVector cells = channels.applyPrecisely(builder.build()).columns().get(0);
     for (int speed = 0; speed < 200; speed++) {
-      var out = new ByteBuilder(32);
-      Compact.append(out, Compact.value(cells, speed));
-      double sent = Double.parseDouble(new String(out.toBytes(), UTF_8));
+      double sent = Double.parseDouble(Compact.json(Compact.value(cells, speed)));
       double exact = speed * 1_852 / 3_600.0;
       assertThat(Math.round(sent * 10)).as("%d kt", speed).isEqualTo(Math.round(exact * 10));
       assertThat(Math.round(sent)).as("%d kt", speed).isEqualTo(Math.round(exact));

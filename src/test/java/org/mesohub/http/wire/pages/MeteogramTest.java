@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.JsonText;
 import org.mesohub.http.wire.Params;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -106,7 +107,7 @@ class MeteogramTest {
   @Test
   void badValuesAreListedApartAndStillCounted() {
     var json = new ByteBuilder(256);
-    marked(Quality.FAILED_CHECKS, "air_temperature[Cel]:bad").append(json);
+    JsonText.append(json, marked(Quality.FAILED_CHECKS, "air_temperature[Cel]:bad")::write);
     assertThat(json.toString())
         .contains(
             "\"stored\":{\"count\":4,\"first\":3600,\"last\":14400}",
