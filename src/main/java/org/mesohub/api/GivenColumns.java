@@ -1,5 +1,9 @@
 package org.mesohub.api;
 
+import org.mesohub.format.table.mapping.ColumnMapping;
+import java.util.stream.Collectors;
+import java.util.Locale;
+import java.util.HashMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +16,12 @@ import org.mesohub.storage.scan.VariableNames;
 
 /** The options {@code column} and {@code units} of a put, which answer for every table. */
 public final class GivenColumns {
+  /** In the order in which they are joined. */
+  private static final List<String> TIME_PARTS =
+      List.of("year", "month", "day", "date", "time", "hour", "minute", "second");
+
+  private static final List<String> KEYS = List.of("station", "network");
+
   private GivenColumns() {}
 
   /**
@@ -30,17 +40,42 @@ public final class GivenColumns {
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("units: " + e.getMessage(), e);
     }
+    Map<String, String> parts = new HashMap<>();
+    boolean namesDate =
+        columns.stream().anyMatch(column -> column.matches("(?is).*=\\s*(year|month|day|date)\\s*"));
     for (String column : columns) {
       try {
-        Map.Entry<String, String> parts = split(column);
-        String heading = parts.getKey();
+        Map.Entry<String, String> given = split(column);
+        String heading = given.getKey();
+        String role = given.getValue().toLowerCase(Locale.ROOT);
+        // Without a date, hour, minute and second are units.
+        if (TIME_PARTS.contains(role) && (namesDate || !ColumnText.isUnit(role))) {
+          if (parts.put(role, heading) != null) {
+            throw new IllegalArgumentException("another column is the " + role + "; name only one");
+          }
+          continue;
+        }
+        if (KEYS.contains(role)) {
+          lines.add(role + " = " + heading);
+          continue;
+        }
+        if (heading.equals(ColumnMapping.WILDCARD)) {
+          lines.add("station = " + heading);
+        }
         lines.add(
-            ColumnText.isUnit(parts.getValue())
-                ? GivenUnits.KEY + " " + heading + " : " + parts.getValue()
-                : Target.lines(meaning(parts.getValue(), ColumnText.own(heading)), heading));
+            ColumnText.isUnit(given.getValue())
+                ? GivenUnits.KEY + " " + heading + " : " + given.getValue()
+                : Target.lines(meaning(given.getValue(), ColumnText.own(heading)), heading));
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException("column '" + column + "': " + e.getMessage(), e);
       }
+    }
+    if (!parts.isEmpty()) {
+      lines.add(
+          TIME_PARTS.stream()
+              .filter(parts::containsKey)
+              .map(parts::get)
+              .collect(Collectors.joining(" + ", "time = ", "")));
     }
     return lines.isEmpty()
         ? header

@@ -1,5 +1,6 @@
 package org.mesohub.format;
 
+import org.mesohub.observation.StoredValues;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -12,6 +13,7 @@ public record Answers(
     Mode mode,
     BiFunction<String, List<String>, String> given,
     BiPredicate<StationSelector, Column> stored,
+    StoredValues values,
     Function<String, ColumnWriters> writers,
     SensorRecords records) {
   public static final Answers NONE =
@@ -19,6 +21,7 @@ public record Answers(
           Mode.DEFAULT,
           (network, headings) -> "",
           (station, column) -> false,
+          StoredValues.NONE,
           network -> new ColumnWriters(),
           SensorRecords.NONE);
 
@@ -56,6 +59,12 @@ public record Answers(
     return stored.test(new StationSelector(asStored(network), asStored(station)), column);
   }
 
+  /** As {@link StoredValues#before}. */
+  public List<StoredValues.Sample> valuesBefore(
+      String network, String station, Column column, long micros) {
+    return values.before(new StationSelector(asStored(network), asStored(station)), column, micros);
+  }
+
   private static String asStored(String id) {
     return id.strip().replace(' ', '_');
   }
@@ -73,23 +82,27 @@ public record Answers(
   }
 
   public Answers withMode(Mode other) {
-    return new Answers(other, given, stored, writers, records);
+    return new Answers(other, given, stored, values, writers, records);
   }
 
   public Answers withLines(BiFunction<String, List<String>, String> lines) {
-    return new Answers(mode, lines, stored, writers, records);
+    return new Answers(mode, lines, stored, values, writers, records);
   }
 
   public Answers withStored(BiPredicate<StationSelector, Column> isStored) {
-    return new Answers(mode, given, isStored, writers, records);
+    return new Answers(mode, given, isStored, values, writers, records);
+  }
+
+  public Answers withValues(StoredValues others) {
+    return new Answers(mode, given, stored, others, writers, records);
   }
 
   /** Gives, by network, what earlier puts have recorded; by default each put starts empty. */
   public Answers withWriters(Function<String, ColumnWriters> byNetwork) {
-    return new Answers(mode, given, stored, byNetwork, records);
+    return new Answers(mode, given, stored, values, byNetwork, records);
   }
 
   public Answers withRecords(SensorRecords others) {
-    return new Answers(mode, given, stored, writers, others);
+    return new Answers(mode, given, stored, values, writers, others);
   }
 }

@@ -24,6 +24,11 @@ public interface Recall {
     return List.of();
   }
 
+  /** By the index of a column, the records that disagree, and of which any may be its own. */
+  default Map<Integer, List<SensorRecord>> rivals() {
+    return Map.of();
+  }
+
   /** By subject: lines of a mapping, and for a subject that begins with # what a file has shown. */
   default Map<String, String> settings() {
     return Map.of();

@@ -1,5 +1,6 @@
 package org.mesohub.format;
 
+import java.util.Set;
 import java.util.List;
 import java.util.function.Supplier;
 import org.mesohub.observation.Column;
@@ -31,6 +32,9 @@ public interface RowSink {
 
   /** How the columns of a table with headings are read. */
   default void sensors(TableSensors table) {}
+
+  /** The stations of all rows of a table, up to {@link TableSensors#STATIONS_MAX}, at its end. */
+  default void stations(SensorRecords.TableKey table, Set<String> ids) {}
 
   /** How a heading or field is read, before its rows. It may be reported repeatedly. */
   default void reads(ReadField field) {}

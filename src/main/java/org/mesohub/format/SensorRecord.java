@@ -95,6 +95,11 @@ public record SensorRecord(
         heading, unitCell, isName, column, factor, tableSeconds, basis, isProvisional, former);
   }
 
+  public SensorRecord withHeading(String other) {
+    return new SensorRecord(
+        other, unitCell, isName, untimed, scale, tableSeconds, basis, isProvisional, former);
+  }
+
   public SensorRecord withBasis(Basis other, boolean provisional) {
     return new SensorRecord(
         heading, unitCell, isName, untimed, scale, tableSeconds, other, provisional, former);

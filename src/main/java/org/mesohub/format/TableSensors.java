@@ -13,4 +13,7 @@ public record TableSensors(
     SensorRecords.TableKey table,
     List<SensorRecord> sensors,
     Map<String, String> settings,
-    List<SensorRecord> recalled) {}
+    List<SensorRecord> recalled) {
+  /** The most stations that the records of a table list. */
+  public static final int STATIONS_MAX = 200;
+}

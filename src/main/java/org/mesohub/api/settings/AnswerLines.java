@@ -1,5 +1,6 @@
 package org.mesohub.api.settings;
 
+import static org.mesohub.format.table.mapping.ColumnIdentity.POSITION;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,12 +28,10 @@ import org.mesohub.proto.v1.RememberedAnswer;
 
 /** Selects and combines the lines of {@code columns : detected} mappings. */
 public final class AnswerLines {
-  static final Pattern POSITION = Pattern.compile("\\$[1-9][0-9]{0,4}");
-
   /** Other settings describe one station or file, or are needed before the headings are known. */
   private static final Pattern REUSABLE =
       Pattern.compile(
-          "(?i)(timeformat|decimal|missing|scale|failed|passed|stamp|trace|zero)[\\s:].*"
+          "(?i)(timeformat|decimal|missing|scale|failed|passed|midnight|stamp|trace|zero)[\\s:].*"
               + "|interval\\s*:\\s*(day|month)");
 
   private AnswerLines() {}

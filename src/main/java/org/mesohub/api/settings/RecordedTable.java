@@ -1,5 +1,7 @@
 package org.mesohub.api.settings;
 
+import org.mesohub.format.TableSensors;
+import org.mesohub.format.table.mapping.ColumnIdentity;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Comparator;
@@ -32,7 +34,7 @@ import org.mesohub.proto.v1.RememberedAnswer;
 public record RecordedTable(
     RememberedAnswer answer, StoredSensors stored, UnaryOperator<String> current) {
   /** Further stations follow the records by their stored columns. */
-  static final int STATIONS_MAX = 200;
+  static final int STATIONS_MAX = TableSensors.STATIONS_MAX;
 
   /**
    * Begins the subject that lists, each after "=", the sources that had a factor of their own for a
@@ -64,7 +66,7 @@ public record RecordedTable(
 
   /** How many of all headings of two tables both have, from 0 to 1. Positions must be equal. */
   double share(List<String> headings) {
-    if (hasHeadings(headings) || AnswerLines.POSITION.matcher(headings.get(0)).matches()) {
+    if (hasHeadings(headings) || ColumnIdentity.POSITION.matcher(headings.get(0)).matches()) {
       return hasHeadings(headings) ? 1 : 0;
     }
     Set<String> theirs = folded(headings);
@@ -78,7 +80,7 @@ public record RecordedTable(
 
   static Set<String> folded(List<String> headings) {
     return headings.stream()
-        .map(name -> name.toLowerCase(Locale.ROOT))
+        .map(ColumnIdentity::name)
         .collect(Collectors.toCollection(HashSet::new));
   }
 

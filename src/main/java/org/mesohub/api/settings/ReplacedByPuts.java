@@ -69,6 +69,7 @@ final class ReplacedByPuts {
             "",
             "",
             stations,
+            List.of(),
             false,
             records.getSensorsList().stream().map(SensorCodec::read).toList(),
             records.getSettingsMap(),

@@ -1,5 +1,7 @@
 package org.mesohub.api.settings;
 
+import java.util.HashSet;
+import org.mesohub.format.table.mapping.ColumnIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +33,8 @@ public final class TableRecording {
    *
    * @param id empty if the put has made no commit
    * @param stations by their present ids
-   * @param hasUnlisted whether the table has rows of further stations
+   * @param further the other stations of the table, which only its later rows name
+   * @param hasUnlisted whether the put has rows of yet other stations
    * @param settings its own and what its rows have shown, as in {@link Recall#settings}
    * @param isFresh whether the stations had lost all values of their records, as by a revert
    * @param replaces whether the sender wants its answers to replace the recorded ones
@@ -43,6 +46,7 @@ public final class TableRecording {
       String id,
       String source,
       List<String> stations,
+      List<String> further,
       boolean hasUnlisted,
       List<SensorRecord> sensors,
       Map<String, String> settings,
@@ -61,7 +65,7 @@ public final class TableRecording {
                           .filter(one -> one.basis().decides())
                           .map(SensorRecord::heading),
                       settings.values().stream())
-                  .anyMatch(AnswerLines.POSITION.asPredicate())
+                  .anyMatch(ColumnIdentity.POSITION.asPredicate())
               || (!replaces
                   && similar.lists(stations)
                   && sensors.stream()
@@ -93,7 +97,7 @@ public final class TableRecording {
         !table.isFull()
             && next.getStationsList().stream()
                 .map(table.current())
-                .allMatch(put.stations::contains);
+                .allMatch(id -> put.stations.contains(id) || put.further.contains(id));
     if (put.isFresh) {
       next.clearEntries()
           .addAllEntries(
@@ -126,17 +130,40 @@ public final class TableRecording {
     Set<String> known = RecordedTable.folded(before.answer().getHeadingsList());
     known.addAll(RecordedTable.folded(next.getFurtherHeadingsList()));
     put.table.headings().stream()
-        .filter(name -> known.add(name.toLowerCase(Locale.ROOT)))
+        .filter(name -> known.add(ColumnIdentity.name(name)))
         .forEach(next::addFurtherHeadings);
-    if (!before.isFull() && !before.lists(put.stations)) {
-      next.addAllStations(put.stations);
-    }
+    listStations();
     return next.setHasUnlisted(next.getHasUnlisted() || put.hasUnlisted).build();
+  }
+
+  /** Each new station of the table follows the entries by which its rows were read. */
+  private void listStations() {
+    Set<String> listed =
+        Stream.concat(
+                before.stored().getStationsList().stream(),
+                before.stored().getEntriesList().stream()
+                    .filter(entry -> !entry.hasChange())
+                    .flatMap(entry -> entry.getStationsList().stream()))
+            .map(before.current())
+            .collect(Collectors.toCollection(HashSet::new));
+    List<String> added =
+        Stream.concat(put.stations.stream(), put.further.stream())
+            .filter(listed::add)
+            .limit(Math.max(0, RecordedTable.STATIONS_MAX - next.getStationsCount()))
+            .toList();
+    next.addAllStations(added);
+    for (StoredSensors.Entry.Builder entry : next.getEntriesBuilderList()) {
+      if (!entry.hasChange() && before.isOwn(entry.build(), put.stations)) {
+        added.stream().filter(id -> !entry.getStationsList().contains(id)).toList().forEach(entry::addStations);
+      }
+    }
   }
 
   private void add(SensorRecord read, List<SensorRecord> earlier) {
     if (earlier.isEmpty()) {
-      write(read.basis() == Basis.SET ? read.withBasis(Basis.DEFINED, false) : read, true);
+      // What a curator has said of a position stays with the table that had the column there.
+      Basis carried = AnswerLines.isPositional(read.heading()) ? Basis.ANSWERED : Basis.DEFINED;
+      write(read.basis() == Basis.SET ? read.withBasis(carried, false) : read, true);
       return;
     }
     SensorRecord old = earlier.getLast();

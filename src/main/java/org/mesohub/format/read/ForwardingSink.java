@@ -1,5 +1,7 @@
 package org.mesohub.format.read;
 
+import org.mesohub.format.SensorRecords;
+import java.util.Set;
 import java.util.List;
 import java.util.function.Supplier;
 import org.mesohub.format.HeldField;
@@ -127,6 +129,11 @@ public abstract class ForwardingSink implements RowSink {
   @Override
   public void stations(List<StationRecord> stations) {
     sink.stations(stations);
+  }
+
+  @Override
+  public void stations(SensorRecords.TableKey table, Set<String> ids) {
+    sink.stations(table, ids);
   }
 
   @Override

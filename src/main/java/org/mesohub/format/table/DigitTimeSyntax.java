@@ -1,5 +1,6 @@
 package org.mesohub.format.table;
 
+import org.mesohub.observation.Day;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -105,6 +106,7 @@ final class DigitTimeSyntax implements TimeSyntax {
     out.shownMicros = date + clock;
     out.offsetSeconds = ClockTime.NO_OFFSET;
     out.hasShortYear = false;
+    out.hasHour24 = clock == Day.MICROS;
     return true;
   }
 

@@ -1,5 +1,6 @@
 package org.mesohub.format.table;
 
+import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -13,7 +14,29 @@ public final class HourCells {
   private static final Pattern HOUR_MINUTE_KEY = Pattern.compile("h+r?m+n?|hourminute");
   private static final Pattern HOURS = Pattern.compile("([01]?[0-9]|2[0-4])(?:[.,]([0-9]{1,20}))?");
 
+  private static final Pattern WHOLE = Pattern.compile("[0-9]{1,4}");
+  private static final int DAY_MINUTES = 1_440;
+
   private HourCells() {}
+
+  /** Whether the values count the minutes of the day: many end in 60 or more, as no clock does. Those
+   * that end in 99 may stand for a missing hour. */
+  public static boolean areMinutesOfDay(List<String> cells) {
+    int[] numbers =
+        cells.stream().filter(WHOLE.asMatchPredicate()).mapToInt(Integer::parseInt).toArray();
+    return 2 * numbers.length > cells.size()
+        && 10 * IntStream.of(numbers).filter(number -> number % 100 >= 60 && number % 100 < 99).count() > numbers.length
+        && IntStream.of(numbers).allMatch(number -> number <= DAY_MINUTES);
+  }
+
+  /** Minutes of the day as {@code HH:mm}. Any other text stays as it is. */
+  static String clockOfMinutes(String cell) {
+    if (!WHOLE.matcher(cell).matches()) {
+      return cell;
+    }
+    int minutes = Integer.parseInt(cell);
+    return String.format(Locale.ROOT, "%02d:%02d", minutes / 60, minutes % 60);
+  }
 
   /** Whether the values or the heading show hours and minutes, so that 30 is 00:30. */
   public static boolean areHourMinute(Table table, int index) {

@@ -1,5 +1,9 @@
 package org.mesohub.format.table;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import org.mesohub.observation.StationSelector;
+import java.util.function.Supplier;
+import java.util.Set;
 import java.time.LocalDateTime;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
@@ -26,6 +30,7 @@ final class ObservationSection implements TableSection {
   private final CellWriter cells;
   private final RepeatedHours repeated;
   private final RejectedRows rejected = new RejectedRows();
+  private final TableStations stations;
   private final int width;
   private final int paddedWidth;
   private final byte[] key = new byte[2 * KeyField.BYTES_MAX];
@@ -34,6 +39,9 @@ final class ObservationSection implements TableSection {
   private final List<TableRow> groupValues = new ArrayList<>();
   private final byte[] groupKey = new byte[key.length + 1];
   private final byte[] rowKey = new byte[key.length + 1];
+  private @Nullable Set<String> lastCells;
+  private boolean endsInNumbers;
+  private final Supplier<StationSelector> currentStation = this::currentStation;
   private int groupKeyEnd;
   private long groupMicros;
   private int stationEnd;
@@ -41,6 +49,9 @@ final class ObservationSection implements TableSection {
 
   /** The clock of the latest row, less its instant. */
   private long offsetMicros;
+
+  /** Of the latest row. */
+  private boolean hasShortYear;
 
   private long skipped;
   private long empty;
@@ -52,6 +63,7 @@ final class ObservationSection implements TableSection {
     this.cells = context.cells;
     cells.key = key;
     this.repeated = new RepeatedHours(context, this::write);
+    this.stations = new TableStations(context);
     this.width = plan.table.width();
     this.paddedWidth = plan.table.paddedWidth();
   }
@@ -96,7 +108,7 @@ final class ObservationSection implements TableSection {
       empty++;
       return null;
     }
-    if (row.count() < plan.widthMin || !row.isEmptyFrom(paddedWidth)) {
+    if (row.count() < plan.widthMin || !(row.isEmptyFrom(paddedWidth) || endsInRemark(row))) {
       return "row has " + row.count() + " fields, expected " + width;
     }
     long micros = plan.time.read(row);
@@ -106,6 +118,7 @@ final class ObservationSection implements TableSection {
       }
       repeated.observe(micros);
       offsetMicros = plan.time.shownMicros() - micros;
+      hasShortYear = plan.time.hasShortYear();
       write(row, micros);
       return null;
     }
@@ -116,6 +129,25 @@ final class ObservationSection implements TableSection {
     String series = stationOf(row) + " " + row.cell(plan.variableIndex);
     repeated.hold(series, overlap, row, plan.time.shownMicros(), plan.time.error);
     return null;
+  }
+
+  /**
+   * Whether the cells beyond the heading are a remark, and not the end of a row that a stray
+   * separator has shifted. In such a row, they would be what the last column usually has.
+   */
+  private boolean endsInRemark(TableRow row) {
+    String first = row.cell(width);
+    String last = row.cell(width - 1);
+    if (lastCells == null) {
+      lastCells = Set.copyOf(plan.table.values(width - 1));
+      endsInNumbers = CellKinds.content(plan.table.values(width - 1)) == CellKinds.Content.NUMBERS;
+    }
+    return plan.table.sample().separator() != ' '
+        && first.chars().limit(1).anyMatch(Character::isLetter)
+        && !CellKinds.isMissingWord(first)
+        && !lastCells.contains(first)
+        && row.cells().stream().skip(width).noneMatch(CellKinds::isValue)
+        && (endsInNumbers ? CellKinds.isNumber(last) : last.isEmpty() && lastCells.contains(""));
   }
 
   private String stationOf(TableRow row) {
@@ -164,8 +196,18 @@ final class ObservationSection implements TableSection {
     cells.stationEnd = stationEnd;
     if (plan.evidence != null) {
       // In a wide table, the columns already separate the stations.
-      plan.evidence.startRow(key, plan.series.size() > 1 ? 0 : networkEnd, micros + offsetMicros);
+      plan.evidence.startRow(key, plan.series.size() > 1 ? 0 : networkEnd, micros + offsetMicros, hasShortYear);
+      if (plan.series.size() == 1) {
+        plan.evidence.join(cells.micros, currentStation);
+      }
     }
+  }
+
+  private StationSelector currentStation() {
+    String network = new String(key, stationEnd, networkEnd - stationEnd, UTF_8);
+    return new StationSelector(
+        network.isEmpty() ? context.options().defaultNetwork() : network,
+        new String(key, 0, stationEnd, UTF_8));
   }
 
   private void readFields(TablePlan.Series series, TableRow row) {
@@ -190,6 +232,7 @@ final class ObservationSection implements TableSection {
       reject(row, "its interval ends after 2199");
       return false;
     }
+    stations.add(station, currentStation);
     filler.endRow(station, stamp);
     return true;
   }
@@ -264,6 +307,7 @@ final class ObservationSection implements TableSection {
     if (plan.evidence != null) {
       plan.evidence.finish(plan, rejected);
     }
+    stations.finish();
     plan.time.finish();
     plan.series.forEach(series -> series.fields().forEach(FieldReader::finish));
     if (empty > 0) {

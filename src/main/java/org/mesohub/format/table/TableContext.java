@@ -1,5 +1,6 @@
 package org.mesohub.format.table;
 
+import org.mesohub.format.SensorRecords;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -33,6 +34,9 @@ public final class TableContext {
 
   /** What earlier puts contribute to the current table. */
   private Recall recall = Recall.NONE;
+
+  /** Under which the current table is recorded; null if it is not. */
+  public SensorRecords.@Nullable TableKey recordedAs;
 
   /** By reference, the records by which the current table is read. */
   public Map<String, SensorRecord> recalled = Map.of();
@@ -91,6 +95,7 @@ public final class TableContext {
   public void beginTable() {
     complete("", null, "", null, List.of());
     recall = Recall.NONE;
+    recordedAs = null;
     recalled = Map.of();
     shown.clear();
   }

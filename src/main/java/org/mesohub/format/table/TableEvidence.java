@@ -1,5 +1,8 @@
 package org.mesohub.format.table;
 
+import org.mesohub.observation.StationSelector;
+import org.mesohub.format.table.evidence.Join;
+import java.util.function.Supplier;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,6 +45,10 @@ import org.mesohub.observation.notice.PutCode;
 public final class TableEvidence {
   private static final Pattern READING = Pattern.compile("(air|dew|lwe|wind|relative)_.*");
   private static final int COLUMNS_MAX = 512;
+
+  /** Each costs a query for each temperature whose unit the input does not state. */
+  private static final int JOINED_STATIONS_MAX = 4;
+
   private static final int DAY_SECONDS = 86_400;
 
   /** Receives the values of one column. */
@@ -53,15 +60,25 @@ public final class TableEvidence {
     private final @Nullable Steps steps;
     private final int number = watches.size();
 
+    /** By the slot of a station; empty if the column is not compared with stored values. */
+    private final @Nullable Join[] joins;
+
     private Watch(NumberField field, ColumnReading reading, BooleanSupplier statesUnit) {
       this.statesUnit = statesUnit;
       this.field = field;
       this.reading = reading;
       this.steps = Steps.of(reading.column());
+      this.joins = new Join[Join.isChecked(reading.column()) ? Steps.STATIONS_MAX : 0];
     }
 
     void add(double value) {
       values.add(value);
+      if (joins.length > 0 && station >= 0 && instant != Timestamps.INVALID) {
+        if (joins[station] == null) {
+          joins[station] = new Join();
+        }
+        joins[station].add(instant, value);
+      }
       if (steps != null && station >= 0) {
         steps.add(station, clock, value);
         replacements.add(number * Steps.STATIONS_MAX + station, clock, value);
@@ -87,6 +104,14 @@ public final class TableEvidence {
   private int station = -1;
 
   private long clock;
+
+  /** Of the current row; invalid if it is not compared with stored values. */
+  private long instant = Timestamps.INVALID;
+
+  /** By slot, the stations whose values are compared with stored ones. */
+  private final @Nullable StationSelector[] joined = new StationSelector[Steps.STATIONS_MAX];
+
+  private int joinedCount;
 
   public TableEvidence(Table table) {
     this.table = table;
@@ -122,7 +147,7 @@ public final class TableEvidence {
   }
 
   /** Precedes the values of a row, with its station's key and what its clock showed. */
-  void startRow(byte[] key, int length, long shownMicros) {
+  void startRow(byte[] key, int length, long shownMicros, boolean hasShortYear) {
     int hash = 0;
     for (int i = 0; i < length; i++) {
       hash = 11 * hash + key[i];
@@ -135,8 +160,17 @@ public final class TableEvidence {
     station = isFollowed && shownMicros != Timestamps.INVALID ? slot : -1;
     clock = shownMicros;
     if (station >= 0) {
-      clocks.add(station, clock, 0);
+      clocks.add(station, clock, hasShortYear ? 1 : 0);
     }
+  }
+
+  /** Follows {@link #startRow}, so that the row's values are compared with stored ones. */
+  void join(long micros, Supplier<StationSelector> key) {
+    if (station >= 0 && joined[station] == null && joinedCount < JOINED_STATIONS_MAX) {
+      joined[station] = key.get();
+      joinedCount++;
+    }
+    instant = station >= 0 && joined[station] != null ? micros : Timestamps.INVALID;
   }
 
   /**
@@ -146,7 +180,7 @@ public final class TableEvidence {
     CellWriter cells = table.context().cells;
     for (TableRow row : table.rows()) {
       byte[] id = (ids == null ? "" : ids.id(row)).getBytes(StandardCharsets.UTF_8);
-      startRow(id, id.length, time == null ? Timestamps.INVALID : time.clock(row));
+      startRow(id, id.length, time == null ? Timestamps.INVALID : time.clock(row), false);
       cells.startRow();
       watches.forEach(watch -> watch.field.read(row, cells));
     }
@@ -244,7 +278,7 @@ public final class TableEvidence {
    * spell out are only doubted, unless the table has amounts, which need a period.
    */
   private void judgeReadings(TimeField time, Predicate<Column> isStored) {
-    Finding finding = clocks.asReadings(time.hasBareDates(), time.hasLocalTimes, isTimeStated);
+    Finding finding = clocks.asReadings(time.hasBareDates(), time.hasOnlyHour24, time.hasLocalTimes, isTimeStated);
     if (finding == null) {
       return;
     }
@@ -299,6 +333,9 @@ public final class TableEvidence {
                             .getOrDefault(own.withVariable(other), Optional.empty())
                             .orElse(null));
       }
+      if (finding == null || !finding.isDecisive()) {
+        finding = changedUnit(watch).orElse(finding);
+      }
       SensorRecord recorded = table.context().recalled.get(watch.reading.reference());
       // Values that were stored under an assumption do not bear it out.
       if (finding != null
@@ -310,6 +347,27 @@ public final class TableEvidence {
         report(finding, watch.reading.question(finding), watch.reading.isStated());
       }
     }
+  }
+
+  /** What says that a column is no longer in the unit that somebody has given it. */
+  private Optional<Finding> changedUnit(Watch watch) {
+    if ((watch.joins.length == 0 && watch.steps == null) || watch.statesUnit.getAsBoolean()) {
+      return Optional.empty();
+    }
+    Finding finding = watch.steps == null ? null : watch.steps.otherUnit(watch.reading);
+    Answers answers = table.context().options().answers();
+    for (int slot = 0; finding == null && slot < watch.joins.length; slot++) {
+      Join join = watch.joins[slot];
+      StationSelector of = joined[slot];
+      if (join != null && of != null) {
+        finding =
+            join.finding(
+                watch.reading,
+                micros ->
+                    answers.valuesBefore(of.network(), of.station(), watch.reading.column(), micros));
+      }
+    }
+    return Optional.ofNullable(finding);
   }
 
   /**
@@ -333,7 +391,7 @@ public final class TableEvidence {
 
   private void report(Finding finding, Question question, boolean isStated) {
     SensorRecord recorded = table.context().recalled.get(question.column());
-    if (isStated && finding.isDecisive() && recorded != null && isUnconfirmed(recorded)) {
+    if (isStated && finding.isDecisive() && recorded != null && (finding.showsChange() || isUnconfirmed(recorded))) {
       String proposal = recorded.isProvisional() ? question.proposal() : "";
       Notice reason =
           recorded.isProvisional() ? question.notice() : PutCode.RECORD_UNFIT.of(question.notice());

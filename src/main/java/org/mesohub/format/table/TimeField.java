@@ -46,6 +46,10 @@ public final class TimeField {
   private final TimeSyntax syntax;
   final boolean hasLocalTimes;
   private final boolean hasBareDates;
+
+  /** Whether the first rows are all at 24:00. */
+  final boolean hasOnlyHour24;
+
   private final byte[] joined;
   private final boolean lacksYear;
   private long previousMicros = Timestamps.INVALID;
@@ -54,6 +58,7 @@ public final class TimeField {
   private int formerOffsetSeconds;
   private @Nullable Predicate<TableRow> endsDay;
   private boolean ignoresTimeOfDay;
+  private boolean midnightEndsDate;
   private boolean sawShortYear;
   private @Nullable Question formatQuestion;
   private String orderNote = "";
@@ -136,6 +141,8 @@ public final class TimeField {
     }
     List<String> readable = texts.stream().filter(this::parse).limit(DATE_SAMPLE).toList();
     hasBareDates = !readable.isEmpty() && readable.stream().allMatch(this::isBareDate);
+    hasOnlyHour24 =
+        !readable.isEmpty() && readable.stream().allMatch(text -> parse(text) && parsed.hasHour24);
   }
 
   /** Whether a program has rewritten the times of a profile's file in ISO 8601. */
@@ -302,6 +309,11 @@ public final class TimeField {
     ignoresTimeOfDay = true;
   }
 
+  /** Reads 00:00 as 24:00. */
+  public void endDatesAtMidnight() {
+    midnightEndsDate = true;
+  }
+
   /** Moves the rows that summarize a day from its 00:00 to its 23:59. */
   public TimeField atEndOfDay(Predicate<TableRow> isSummary) {
     endsDay = isSummary;
@@ -412,6 +424,11 @@ public final class TimeField {
     return parsed.shownMicros;
   }
 
+  /** Whether the row read last has a year of two digits. */
+  boolean hasShortYear() {
+    return parsed.hasShortYear;
+  }
+
   private void checkOneYear(TableRow row) {
     if (previousMicros != Timestamps.INVALID
         && Math.abs(parsed.shownMicros - previousMicros) > HALF_YEAR) {
@@ -422,15 +439,24 @@ public final class TimeField {
     previousMicros = parsed.shownMicros;
   }
 
+  /** Moves a time at midnight, or one that is ignored, to its place in the date that it names. */
+  private void placeInDate(TableRow row) {
+    long date = (Day.epochDayOf(parsed.shownMicros) - (parsed.hasHour24 ? 1L : 0L)) * Day.MICROS;
+    if (endsDay != null && endsDay.test(row)) {
+      parsed.shownMicros = date + LAST_MINUTE;
+    } else if (ignoresTimeOfDay) {
+      parsed.shownMicros = date;
+    } else if (midnightEndsDate) {
+      parsed.shownMicros = date + Day.MICROS;
+    }
+  }
+
   private long toUtc(TableRow row, byte[] b, int from, int to) {
     if (lacksYear) {
       checkOneYear(row);
     }
-    if (ignoresTimeOfDay) {
-      parsed.shownMicros -= Math.floorMod(parsed.shownMicros, Day.MICROS);
-    }
-    if (endsDay != null && parsed.shownMicros % Day.MICROS == 0 && endsDay.test(row)) {
-      parsed.shownMicros += LAST_MINUTE;
+    if (ignoresTimeOfDay || parsed.shownMicros % Day.MICROS == 0) {
+      placeInDate(row);
     }
     if (parsed.hasShortYear && !sawShortYear) {
       sawShortYear = true;

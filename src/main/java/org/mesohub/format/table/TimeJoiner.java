@@ -1,5 +1,7 @@
 package org.mesohub.format.table;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.UnaryOperator;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.mesohub.Internal;
@@ -33,19 +35,19 @@ public final class TimeJoiner {
   /** The digits of that column with its leading zeros: 4 if 30 is 00:30, and 6 with seconds. */
   private final int clockDigits;
 
-  /** Whether the last column is the time of day in decimal hours. */
-  private final boolean endsInDecimalHours;
+  /** Makes a clock of the last column, if that counts the hours or minutes of the day; else null. */
+  private final @Nullable UnaryOperator<String> countedClock;
 
   /**
-   * @param format of the joined text; if empty, bare hours, minutes and seconds become {@code
-   *     HH:mm:ss}. Decimal hours do so also after the format of a date.
+   * @param format of the joined text; if it is empty or only that of a date, a time of day in bare
+   *     numbers becomes {@code HH:mm:ss}
    */
   public TimeJoiner(Table table, int[] indexes, String format) {
-    boolean asClock = format.isEmpty();
+    boolean asClock = format.isEmpty() || DATE_FORMAT.matcher(format).matches();
     this.indexes = indexes;
     this.clockFollows =
         indexes.length > 1 && table.isMostly(indexes[1], cell -> Character.isDigit(cell.charAt(0)));
-    int dateParts = indexes.length > 2 && isBare(table.values(indexes[0])) ? 3 : 1;
+    int dateParts = dateParts(table, indexes, format);
     int last = indexes.length - 1;
     this.endsInPeriod =
         last > 0
@@ -55,13 +57,13 @@ public final class TimeJoiner {
                     .distinct()
                     .count()
                 > 2;
-    this.endsInDecimalHours =
-        (asClock
-                ? last == dateParts
-                : DATE_FORMAT.matcher(format).matches() && last == format.split(" ", -1).length)
-            && HourCells.areDecimal(table.values(indexes[last]));
+    List<String> counts = asClock && last == dateParts ? table.values(indexes[last]) : List.of();
+    this.countedClock =
+        HourCells.areDecimal(counts)
+            ? HourCells::clock
+            : HourCells.areMinutesOfDay(counts) ? HourCells::clockOfMinutes : null;
     List<String> clock =
-        asClock && !endsInDecimalHours && dateParts < indexes.length
+        asClock && countedClock == null && dateParts < indexes.length
             ? table.values(indexes[dateParts])
             : List.of();
     this.firstClockPart = isBare(clock) ? dateParts : NONE;
@@ -72,6 +74,13 @@ public final class TimeJoiner {
         firstClockPart == NONE
             ? 0
             : hasSeconds ? 6 : HourCells.areHourMinute(table, indexes[dateParts]) ? 4 : 2;
+  }
+
+  /** How many of the columns hold the date. */
+  private static int dateParts(Table table, int[] indexes, String format) {
+    int ofFormat = format.isEmpty() ? 3 : format.split(" ", -1).length;
+    boolean isSplit = indexes.length >= ofFormat && isBare(table.values(indexes[0]));
+    return isSplit || (!format.isEmpty() && indexes.length > ofFormat) ? ofFormat : 1;
   }
 
   private static String endOf(String period) {
@@ -90,7 +99,7 @@ public final class TimeJoiner {
     for (int i = 0; i < indexes.length; i++) {
       int length = fields.end(indexes[i]) - fields.start(indexes[i]);
       if (firstClockPart != NONE
-          || endsInDecimalHours
+          || countedClock != null
           || endsInPeriod
           || length == 0
           || length > CELL_BYTES_MAX) {
@@ -120,8 +129,8 @@ public final class TimeJoiner {
         continue;
       }
       text.append(i == 0 ? "" : i > firstClockPart ? ":" : " ");
-      if (endsInDecimalHours && i == indexes.length - 1) {
-        text.append(HourCells.clock(cell));
+      if (countedClock != null && i == indexes.length - 1) {
+        text.append(countedClock.apply(cell));
       } else if (endsInPeriod && i == indexes.length - 1) {
         text.append(endOf(cell));
       } else if (i >= firstClockPart) {

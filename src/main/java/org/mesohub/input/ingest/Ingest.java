@@ -291,6 +291,8 @@ public final class Ingest implements AutoCloseable {
             .withLines(store::lines)
             .withRecords(store.records())
             .withWriters(network -> writers)
+            .withValues((of, column, micros) ->
+                columns.before(settings.networks.network(of.network()), of.station(), column, micros))
             .withStored((of, column) ->
                 columns.has(
                     settings.networks.network(of.network()),

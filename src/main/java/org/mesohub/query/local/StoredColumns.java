@@ -1,5 +1,9 @@
 package org.mesohub.query.local;
 
+import org.mesohub.observation.Units;
+import org.mesohub.observation.StoredValues;
+import java.util.stream.IntStream;
+import java.util.Comparator;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
@@ -114,6 +118,47 @@ public final class StoredColumns {
       findings.put(key, new Finding(change, found));
       return found != null;
     }
+  }
+
+  /** As {@link StoredValues#before}. A period with a lost chunk counts as empty. */
+  public List<StoredValues.Sample> before(
+      String network, String station, Column column, long micros) {
+    var selection =
+        new Selection(
+            new TimeRange(micros - 2 * Day.MICROS, micros).intersect(TimeRange.ALL),
+            List.of(new StationSelector(network, station)),
+            Set.of(network),
+            null,
+            List.of());
+    Query query =
+        Query.builder(selection.withUnicodeForms())
+            .variables(List.of(column.variable()))
+            .rules(RuleMode.RAW)
+            .build();
+    List<StoredValues.Sample> samples = new ArrayList<>();
+    try (Pins.Pinned earlier = pins.pin(catalogue);
+        Answer answer = engine.open(catalogue.get(), query)) {
+      for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
+        for (ColumnVector cells : batch.rows().columns()) {
+          String unit = cells.column().unit();
+          if (cells.column().equals(column.withUnit(unit)) && Units.convertible(unit, column.unit())) {
+            Units.Conversion conversion = Units.conversion(unit, column.unit());
+            long[] times = batch.rows().timeMicros();
+            IntStream.range(0, batch.rows().rows())
+                .filter(cells::isPresent)
+                .mapToObj(row -> new StoredValues.Sample(times[row], conversion.apply(cells.doubleAt(row))))
+                .forEach(samples::add);
+          }
+        }
+      }
+    } catch (RuntimeException e) {
+      if (StoreException.isDamage(e)) {
+        return List.of();
+      }
+      throw e;
+    }
+    samples.sort(Comparator.comparingLong(StoredValues.Sample::micros));
+    return samples;
   }
 
   @SuppressWarnings("ReferenceEquality") // a new state shares what did not change

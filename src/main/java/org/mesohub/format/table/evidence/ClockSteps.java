@@ -6,8 +6,13 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Question.Choice;
 import org.mesohub.observation.Day;
 
-/** Evidence from the successive times of each station, as the table's clock showed them. */
+/**
+ * Evidence from the successive times of each station, as the table's clock showed them. The value of
+ * a time stands for its form.
+ */
 public final class ClockSteps extends Steps {
+  private static final int YEAR_DAYS = 366;
+
   private final long[] byHour = new long[24];
   private long steps;
   private long midnights;
@@ -15,6 +20,11 @@ public final class ClockSteps extends Steps {
   // Within a date.
   private long forward;
   private long back;
+
+  // Within a date, between 00:00 and another time.
+  private long midnightsBesideMorning;
+  private long midnightsAfterEvening;
+  private long midnightsBeforeEvening;
 
   // From one date to another.
   private long nextDays;
@@ -24,6 +34,7 @@ public final class ClockSteps extends Steps {
   /** A bit for each day of the month that was followed by the same day of the next month. */
   private int keptDays;
 
+  private @Nullable Finding jump;
   private int firstDay = Integer.MAX_VALUE;
   private int lastDay = Integer.MIN_VALUE;
 
@@ -38,7 +49,20 @@ public final class ClockSteps extends Steps {
     if (day == before) {
       forward += clock > last.clock ? 1 : 0;
       back += clock < last.clock ? 1 : 0;
+      if (Math.min(clock, last.clock) % Day.MICROS == 0) {
+        boolean isEvening = Math.abs(clock - last.clock) > 12 * HOUR;
+        midnightsBesideMorning += isEvening ? 0 : 1;
+        midnightsAfterEvening += isEvening && time == 0 ? 1 : 0;
+        midnightsBeforeEvening += isEvening && time != 0 ? 1 : 0;
+      }
       return;
+    }
+    if (jump == null && value != last.value && Math.abs(day - before) > YEAR_DAYS) {
+      jump =
+          Finding.proposal(
+              "the dates change their form where they jump from %s to %s, as if a spreadsheet had rewritten some: export the file again, or correct the dates"
+                  .formatted(LocalDate.ofEpochDay(before), LocalDate.ofEpochDay(day)),
+              true);
     }
     firstDay = Math.min(firstDay, Math.min(day, before));
     lastDay = Math.max(lastDay, Math.max(day, before));
@@ -63,6 +87,17 @@ public final class ClockSteps extends Steps {
 
   /** Whether hours or dates are misread. A long table may begin again for each variable. */
   public @Nullable Finding misread(boolean isLong) {
+    if (jump != null) {
+      return jump;
+    }
+    // In a table that runs backwards, the end of a date comes first.
+    long lateMidnights = forward >= back ? midnightsAfterEvening : midnightsBeforeEvening;
+    if (lateMidnights > 2 * midnightsBesideMorning) {
+      return Finding.proposal(
+          "00:00 follows the evening of its own date, and would be stored a day early",
+          true,
+          new Choice("midnight : end", "00:00 ends its date"));
+    }
     long hours = Arrays.stream(byHour, 1, 13).filter(count -> count > 0).count();
     long turns = isLong && days() == 0 ? 0 : Math.min(forward, back);
     if (steps - Arrays.stream(byHour, 1, 13).sum() <= steps / 50
@@ -97,14 +132,16 @@ public final class ClockSteps extends Steps {
    * Whether rows that are stored as readings are daily summaries. Midnights with an offset are not
    * refused, because they may be the reports of 00 UTC.
    */
-  public @Nullable Finding asReadings(boolean hasBareDates, boolean areLocal, boolean isStated) {
+  public @Nullable Finding asReadings(
+      boolean hasBareDates, boolean hasOnlyHour24, boolean areLocal, boolean isStated) {
     Choice daily = new Choice("interval : day", "each row summarizes its date");
-    boolean areDaily = nextDays >= (hasBareDates ? 2 : 6) && 2 * nextDays > steps;
+    boolean namesDates = hasBareDates || hasOnlyHour24;
+    boolean areDaily = nextDays >= (namesDates ? 2 : 6) && 2 * nextDays > steps;
     if ((areDaily && 20 * midnights >= 19 * steps)
         || (hasBareDates && isStated && 2 * midnights >= steps)) {
       return Finding.proposal(
           "the rows have only dates or midnights, like daily summaries, but were read as readings, which replace those of midnight",
-          hasBareDates || (areLocal && nextDays >= 27),
+          namesDates || (areLocal && nextDays >= 27),
           daily);
     }
     Choice byDate = new Choice(daily.value() + "\nstamp : date", daily.label());

@@ -1,5 +1,6 @@
 package org.mesohub.format.table.evidence;
 
+import org.mesohub.observation.notice.Argument;
 import java.math.BigDecimal;
 import org.mesohub.format.Question;
 import org.mesohub.format.Question.Choice;
@@ -33,6 +34,13 @@ public record ColumnReading(
             .withVariable(variable)
             .withSensor(variable.contains("pressure") ? 0 : column.sensor()),
         label);
+  }
+
+  Choice in(String unit) {
+    Choice other = as(column.withUnit(unit), "a fraction");
+    return unit.equals("1")
+        ? other
+        : new Choice(other.value(), PutCode.CHOICE.of(new Argument.Unit(unit)));
   }
 
   Choice scaled(String by, String label) {

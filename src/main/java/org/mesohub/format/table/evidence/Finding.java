@@ -15,13 +15,25 @@ import org.mesohub.observation.notice.Notice;
  * @param proposes whether the evidence points to the first of the other readings
  * @param instead the column of the first other reading, which is the same one for another scale;
  *     null if stored columns cannot tell the readings apart
+ * @param showsChange whether the source has changed, so that an answer for earlier files is outdated
  */
 public record Finding(
     Notice reason,
     boolean isDecisive,
     boolean proposes,
     List<Choice> others,
-    @Nullable Column instead) {
+    @Nullable Column instead,
+    boolean showsChange) {
+
+  Finding(
+      Notice reason,
+      boolean isDecisive,
+      boolean proposes,
+      List<Choice> others,
+      @Nullable Column instead) {
+    this(reason, isDecisive, proposes, others, instead, false);
+  }
+
   Finding(
       String reason,
       boolean isDecisive,
@@ -45,6 +57,11 @@ public record Finding(
 
   static Finding proposal(String reason, boolean isDecisive, Choice... others) {
     return new Finding(reason, isDecisive, others.length > 0, List.of(others));
+  }
+
+  /** It has no default, because {@code --accept} must not overrule what a person has said. */
+  static Finding change(String reason, Choice other) {
+    return new Finding(Notice.note(reason), true, false, List.of(other), null, true);
   }
 
   Finding pointingTo(@Nullable Column column) {

@@ -28,6 +28,7 @@ final class RainSteps extends Steps {
   private final Column column;
   private final double millimetres;
   private final long[] fallsByHour = new long[24];
+  private final ExtremeRain extremes = new ExtremeRain();
   private long previousGap = Long.MAX_VALUE;
   private double sum;
   private double risen;
@@ -72,6 +73,9 @@ final class RainSteps extends Steps {
       return;
     }
     sumAfter += after;
+    if (after > 0) {
+      extremes.add(after, Math.max((double) gap / HOUR, column.intervalSeconds() / 3_600.0));
+    }
     risen += after > before ? after - before : 0;
     if (before > 0.005) { // more than a trace
       sum += before;
@@ -169,6 +173,11 @@ final class RainSteps extends Steps {
             && rises >= 3
         ? Finding.proposal("it does not restart daily", true, running)
         : null;
+  }
+
+  @Override
+  public @Nullable Finding otherUnit(ColumnReading reading) {
+    return column.variable().equals(AMOUNT) ? extremes.finding(reading, millimetres) : null;
   }
 
   @Override

@@ -50,6 +50,11 @@ public abstract class Steps {
     return null;
   }
 
+  /** What the steps say against the unit of their column, if the input does not state it. */
+  public @Nullable Finding otherUnit(ColumnReading reading) {
+    return null;
+  }
+
   /** What the steps say against the reading of their column. */
   public @Nullable Finding finding(ColumnReading reading) {
     return null;

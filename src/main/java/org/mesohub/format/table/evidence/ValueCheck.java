@@ -98,7 +98,7 @@ public final class ValueCheck {
       case "air_temperature" ->
           reading.name().equals("TA_F") && !reading.isStated()
               ? Finding.doubt(
-                  "in FLUXNET's files, _F means gap-filled and the unit is °C", in("Cel"))
+                  "in FLUXNET's files, _F means gap-filled and the unit is °C", reading.in("Cel"))
               : tooHigh(45, "Cel", "[degF]");
       case "wind_speed" -> tooHigh(25, "m/s", "km/h");
       case "wind_speed_of_gust" ->
@@ -122,7 +122,7 @@ public final class ValueCheck {
     }
     List<Choice> fitting = new ArrayList<>();
     List<String> units = usual.units.stream().filter(other -> fits(usual, other, 1)).toList();
-    units.forEach(other -> fitting.add(in(other)));
+    units.forEach(other -> fitting.add(reading.in(other)));
     if (areWhole() && fits(usual, column.unit(), 0.1)) {
       fitting.add(reading.scaled("0.1", "tenths"));
     } else if (areWhole() && fitting.isEmpty() && fits(usual, column.unit(), 0.01)) {
@@ -156,7 +156,7 @@ public final class ValueCheck {
     return sorted.length >= DECISIVE_VALUES_MIN && quantile(0.5, unit) > limit
         ? Finding.doubt(
             PutCode.VALUES_EXCEED_UNIT.of(limit, new Argument.Unit(unit)),
-            column.unit().equals(unit) ? in(other) : reading.scaled("0.1", "tenths"))
+            column.unit().equals(unit) ? reading.in(other) : reading.scaled("0.1", "tenths"))
         : null;
   }
 
@@ -245,7 +245,7 @@ public final class ValueCheck {
         "its values are too low for sea level",
         isAmple() && !mayBeCyclone,
         !mayBeMercury && !mayBeCyclone,
-        mayBeMercury ? List.of(station, in("mm[Hg]")) : List.of(station),
+        mayBeMercury ? List.of(station, reading.in("mm[Hg]")) : List.of(station),
         column.withVariable(STATION));
   }
 
@@ -275,13 +275,6 @@ public final class ValueCheck {
     return isSettled
         ? null
         : Finding.doubt(PutCode.READING_ASSUMED.of(new Argument.Variable(SEA_LEVEL)), reduced);
-  }
-
-  private Choice in(String unit) {
-    Choice other = reading.as(column.withUnit(unit), "a fraction");
-    return unit.equals("1")
-        ? other
-        : new Choice(other.value(), PutCode.CHOICE.of(new Argument.Unit(unit)));
   }
 
   private boolean isAmple() {

@@ -26,6 +26,8 @@ public record Heading(String text, String name, String unit, List<String> words,
       Pattern.compile("(?s)(.*?)(?:\\(([^()]*)\\)|\\[((?:[^\\[\\]]|\\[[^\\[\\]]*])*)])\\s*");
   private static final Pattern APPENDED_UNIT = Pattern.compile("(.+)(?: - |, )([^,]{1,12})");
 
+  static final Pattern SERIAL_NUMBER = Pattern.compile("(?:LGR|SEN) S/N: ?[0-9-]+");
+
   /** HOBO loggers end each heading with their serial numbers. */
   private static final Pattern SERIAL_NUMBERS = Pattern.compile(" ?\\(LGR S/N[^()]*\\)$");
 
@@ -56,6 +58,11 @@ public record Heading(String text, String name, String unit, List<String> words,
    */
   public static Heading of(String text, String unitRow) {
     return PARSED.get(new Cells(text, unitRow), text, unitRow);
+  }
+
+  /** What remains of a heading when its logger or sensor is replaced. */
+  public static String withoutSerialNumbers(String text) {
+    return text.contains("S/N") ? SERIAL_NUMBER.matcher(text).replaceAll("") : text;
   }
 
   private static Heading parse(String text, String unitRow) {

@@ -17,7 +17,7 @@ final class HeadingParts {
   private static final Pattern FRACTION = Pattern.compile("(?i)\\btenths?\\b|\\b1/10(0*)");
   private static final Pattern TOWARDS =
       Pattern.compile("(?i)[ _]to(?:wards?)?(?:$|[ _](?:dir|deg))");
-  private static final Pattern SERIAL_NUMBER = Pattern.compile("(?:LGR|SEN) S/N: ?[0-9-]+|LBL:");
+  private static final Pattern SERIAL_NUMBER = Pattern.compile(Heading.SERIAL_NUMBER + "|LBL:");
   private static final Map<String, Integer> SECONDS =
       Map.of("minute", 60, "hour", 3_600, "day", 86_400);
   private static final Map<String, Double> METRES =

@@ -60,16 +60,22 @@ public record GivenUnits(List<String> ofTable, Map<String, String> byColumn) {
   public static List<String> parse(String list) {
     List<String> units = new ArrayList<>();
     for (String word : list.strip().split("[,\\s]+", -1)) {
-      List<String> system =
-          SYSTEMS.get(word.toLowerCase(Locale.ROOT).replaceFirst("^(us|imperial)$", "english"));
-      if (system == null && !ColumnText.isUnit(word)) {
+      List<String> named = ofWord(word);
+      if (named.isEmpty()) {
         throw new IllegalArgumentException(
             "'%s' is no known unit; write metric, english, or units such as degF,mph,in"
                 .formatted(word));
       }
-      units.addAll(system == null ? List.of(word) : system);
+      units.addAll(named);
     }
     return units;
+  }
+
+  /** The unit, or the units of the system, that a word names; empty for any other word. */
+  public static List<String> ofWord(String word) {
+    List<String> system =
+        SYSTEMS.get(word.toLowerCase(Locale.ROOT).replaceFirst("^(us|imperial)$", "english"));
+    return system != null ? system : ColumnText.isUnit(word) ? List.of(word) : List.of();
   }
 
   /** The code of the table's unit for a column of the dictionary; empty for none. */

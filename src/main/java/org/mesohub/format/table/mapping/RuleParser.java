@@ -46,6 +46,7 @@ final class RuleParser {
           "interval",
           "stamp",
           "clock",
+          "midnight",
           "flag",
           "traceflag",
           "trace");
@@ -53,7 +54,7 @@ final class RuleParser {
   private static final Set<String> TABLE_WIDE =
       Set.of("about", "match", "ask", "skip", "only", "members", "skipmembers", "widths");
   private static final Pattern CORRECTION =
-      Pattern.compile("(columns|ignore|clock):.*|interval:(day|month|none)|stamp:(start|end|date)");
+      Pattern.compile("(columns|ignore|clock|midnight):.*|interval:(day|month|none)|stamp:(start|end|date)");
   private static final Pattern OF_COLUMN = Pattern.compile("(?i)(trace|zero)\\s++(.+)");
   private static final Pattern FORMER_ZONE = Pattern.compile("(?i)zone before ([0-9]{4})");
   private static final Pattern WIDTHS =
@@ -134,6 +135,7 @@ final class RuleParser {
       case "columns" -> choose(name, value, "optional", "required", "detected", "profile");
       case "stamp" -> choose(name, value, "start", "end", "date");
       case "clock" -> choose(name, value, "standard", "local");
+      case "midnight" -> choose(name, value, "start", "end");
       default -> texts.put(name, value);
     }
   }
@@ -260,6 +262,7 @@ final class RuleParser {
         isDaily,
         text("stamp").equals("date"),
         text("stamp").equals("start") && !isDaily,
+        text("midnight").equals("end"),
         text("clock").equals("standard") || (isDaily && !hasLayout),
         formerZone,
         formerUntilYear);

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param isDaily whether each row summarizes its date or month, in all columns
  * @param isDated whether the times stand for dates; a summary's time of day is then ignored
  * @param marksStart whether a time is the start of the interval
+ * @param midnightEndsDate whether 00:00 stands for 24:00
  * @param isStandardTime whether the clock ignores daylight saving time
  * @param formerZone the offset of the times before {@code formerUntilYear}; null for none
  */
@@ -23,6 +24,7 @@ public record TimeConvention(
     boolean isDaily,
     boolean isDated,
     boolean marksStart,
+    boolean midnightEndsDate,
     boolean isStandardTime,
     @Nullable ZoneOffset formerZone,
     int formerUntilYear) {}

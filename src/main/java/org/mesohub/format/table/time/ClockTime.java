@@ -21,6 +21,9 @@ public final class ClockTime {
   /** Whether the century was assumed. */
   public boolean hasShortYear;
 
+  /** Whether the text has the hour 24, and so names the date that ends at this time. */
+  public boolean hasHour24;
+
   /** The start of a day, or {@link Timestamps#INVALID}. */
   public static long date(long year, long month, long day) {
     boolean valid =

@@ -1,5 +1,6 @@
 package org.mesohub.format.table.time;
 
+import org.mesohub.observation.Day;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Timestamps;
 
@@ -42,6 +43,7 @@ public final class CommonTimeSyntax implements TimeSyntax {
     out.shownMicros = scanner.shownMicros(used, yearMax);
     out.offsetSeconds = scanner.offsetSeconds();
     out.hasShortYear = scanner.hasShortYear(used);
+    out.hasHour24 = scanner.hasHour24();
     return out.shownMicros != Timestamps.INVALID;
   }
 
@@ -58,6 +60,10 @@ public final class CommonTimeSyntax implements TimeSyntax {
     }
     out.offsetSeconds = (b[to - 1] | 0x20) == 'z' ? 0 : ClockTime.NO_OFFSET;
     out.hasShortYear = false;
+    out.hasHour24 =
+        out.shownMicros % Day.MICROS == 0
+            && to - from > ISO_DATE_CHARS + 1
+            && b[from + ISO_DATE_CHARS + 1] == '2';
     return true;
   }
 

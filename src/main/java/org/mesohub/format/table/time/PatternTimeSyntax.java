@@ -172,6 +172,7 @@ public final class PatternTimeSyntax implements TimeSyntax {
     out.shownMicros = date + clock;
     out.offsetSeconds = (int) get(fields, ChronoField.OFFSET_SECONDS, ClockTime.NO_OFFSET);
     out.hasShortYear = hasShortYear;
+    out.hasHour24 = clock == Day.MICROS;
     boolean isWhole = position.getIndex() == text.length();
     if (!isWhole && !rest(text.substring(position.getIndex()), out)) {
       return false;
@@ -194,6 +195,7 @@ public final class PatternTimeSyntax implements TimeSyntax {
       return false;
     }
     out.shownMicros += rest.shownMicros(DateOrder.YEAR_FIRST, 0);
+    out.hasHour24 = rest.hasHour24();
     out.offsetSeconds = rest.offsetSeconds();
     return true;
   }

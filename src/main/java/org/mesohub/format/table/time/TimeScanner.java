@@ -1,5 +1,6 @@
 package org.mesohub.format.table.time;
 
+import org.mesohub.observation.Day;
 import java.nio.charset.StandardCharsets;
 import java.time.Month;
 import java.util.Arrays;
@@ -100,6 +101,10 @@ public final class TimeScanner {
 
   public boolean hasClock() {
     return hasClock;
+  }
+
+  boolean hasHour24() {
+    return clockMicros == Day.MICROS;
   }
 
   /** As {@link ZoneNames#offsetSeconds}. */

@@ -135,6 +135,7 @@ public final class PutCollector implements RowSink {
   private final Fingerprint fingerprint = new Fingerprint();
   private final Map<String, String> variables = new HashMap<>();
   private final Set<TableSensors> sensors = new LinkedHashSet<>();
+  private final Map<SensorRecords.TableKey, Set<String>> tableStations = new HashMap<>();
   private final Set<HeldField> held = new LinkedHashSet<>();
   private final Map<StationKey, String> names = new HashMap<>();
   private boolean listsVariables;
@@ -447,6 +448,19 @@ public final class PutCollector implements RowSink {
     if (setting != null) {
       answers.merge(question.headings(), setting + question.proposal(), (a, b) -> a + "\n" + b);
     }
+  }
+
+  @Override
+  public void stations(SensorRecords.TableKey table, Set<String> ids) {
+    if (tableStations.size() < TABLES_MAX || tableStations.containsKey(table)) {
+      Set<String> all = tableStations.computeIfAbsent(table, any -> new LinkedHashSet<>());
+      ids.stream().limit(TableSensors.STATIONS_MAX - all.size()).forEach(all::add);
+    }
+  }
+
+  /** The stations that the rows of a table have named. */
+  public Set<String> stationsOf(SensorRecords.TableKey table) {
+    return tableStations.getOrDefault(table, Set.of());
   }
 
   @Override

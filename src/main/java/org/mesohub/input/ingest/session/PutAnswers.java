@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.session;
 
+import org.mesohub.api.settings.PlacedRecords;
 import java.nio.charset.Charset;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -84,6 +85,11 @@ public final class PutAnswers {
             (network, headings) -> store.permits(scope, network) ? lines(network, headings) : "")
         .withStored(
             (of, column) -> store.permits(scope, of.network()) && all.stored().test(of, column))
+        .withValues(
+            (of, column, micros) ->
+                store.permits(scope, of.network())
+                    ? all.values().before(of, column, micros)
+                    : List.of())
         .withRecords(
             new SensorRecords() {
               @Override
@@ -196,7 +202,11 @@ public final class PutAnswers {
         key,
         stations,
         choice,
-        curated,
+        PlacedRecords.of(
+            curated,
+            table == null ? headings : table.answer().getHeadingsList(),
+            headings,
+            choice::isStored),
         answer == null ? "" : applicable(answer, headings, set),
         stated(headings),
         confirmed,
@@ -303,7 +313,7 @@ public final class PutAnswers {
           && !networks.isEmpty()
           && store.permits(NetworkScope.of(networks), recall.key().network())) {
         for (Notice notice :
-            new PutRecording(store.records(), options, recall, table, collector.answers())
+            new PutRecording(store.records(), options, recall, table, collector.stationsOf(table.table()), collector.answers())
                 .run(outcome, collector.storesMeanings())) {
           findings = findings.with(notice);
         }

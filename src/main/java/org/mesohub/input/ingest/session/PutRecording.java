@@ -1,5 +1,9 @@
 package org.mesohub.input.ingest.session;
 
+import org.mesohub.format.Recall;
+import org.mesohub.api.settings.RecordedTable;
+import java.util.Optional;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -24,6 +28,7 @@ import org.mesohub.query.local.ApiErrors;
 /**
  * Records one table of a put, and says which records it was read by.
  *
+ * @param stations those of all its rows, as they name them
  * @param accepted the proposals that the put took, by the headings of their table
  */
 record PutRecording(
@@ -31,6 +36,7 @@ record PutRecording(
     PutOptions options,
     TableRecall recall,
     TableSensors table,
+    Set<String> stations,
     Map<List<String>, String> accepted) {
   private static final int NAMED_MAX = 12;
 
@@ -46,9 +52,9 @@ record PutRecording(
     Map<String, String> recalled = new TreeMap<>(recall.settings());
     recalled.keySet().removeIf(subject -> subject.startsWith("#") || settings.containsKey(subject));
     List<Notice> notices = used(recalled.values());
-    if (store
-        .continued(recall.key())
-        .filter(recorded -> recall.stations().stream().anyMatch(recorded::joinsDifferentRecords))
+    Optional<RecordedTable> recorded = store.continued(recall.key());
+    if (recorded
+        .filter(one -> recall.stations().stream().anyMatch(one::joinsDifferentRecords))
         .isPresent()) {
       notices.add(PutCode.RECORDS_JOINED.of());
     }
@@ -70,17 +76,31 @@ record PutRecording(
         return notices;
       }
     }
-    if (!recall.choice().isListed) {
+    // With other headings, the put may begin a table of its own.
+    boolean mayDepart = recorded.filter(one -> !one.hasHeadings(headings)).isPresent();
+    if (!recall.choice().isListed || mayDepart) {
       recalled.forEach(settings::putIfAbsent);
     }
+    if (recall.choice().isListed && mayDepart) {
+      Stream.of(Recall.DATE_ORDER, Recall.ENCODING)
+          .filter(recall.settings()::containsKey)
+          .forEach(subject -> settings.put(subject, recall.settings().get(subject)));
+    }
     settings.putAll(table.settings());
+    List<String> further =
+        stations.stream()
+            .map(store.current(table.table().network()))
+            .distinct()
+            .filter(id -> !recall.stations().contains(id) && !recall.stations().contains(""))
+            .toList();
     var put =
         new TableRecording.Put(
             table.table(),
             PutAnswers.revertibleId(outcome),
             options.source(),
             recall.stations(),
-            outcome.stations() > recall.stations().size(),
+            further,
+            outcome.stations() > recall.stations().size() + further.size(),
             sensors,
             settings,
             recall.choice().isFresh,
@@ -126,7 +146,7 @@ record PutRecording(
     for (SensorRecord sensor : table.recalled()) {
       if ((sensor.basis() != Basis.DETECTED || sensor.isScaled())
           && recall.sensors().stream().anyMatch(sensor::agreesWith)) {
-        (choice.borrowed.contains(sensor) ? borrowed : own)
+        (choice.borrowed.stream().anyMatch(sensor::agreesWith) ? borrowed : own)
             .add("'" + sensor.heading() + "' as " + ColumnText.everyday(sensor));
       }
     }

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.session;
 
+import org.mesohub.format.table.mapping.ColumnIdentity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -87,7 +88,8 @@ final class RecordChoice {
             .filter(one ->
                 one.basis().decides()
                     && (isListed || one.basis() != SensorRecord.Basis.DETECTED)
-                    && fits.test(one.heading()))
+                    && (fits.test(one.heading())
+                        || ColumnIdentity.at(one.heading(), table.answer().getHeadingsList()).isPresent()))
             .toList();
     settings.putAll(table.settings(isListed ? stations : List.of()));
     settings.values().removeIf(fits.negate());

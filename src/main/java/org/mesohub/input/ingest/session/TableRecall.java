@@ -47,6 +47,11 @@ record TableRecall(
   }
 
   @Override
+  public Map<Integer, List<SensorRecord>> rivals() {
+    return curated.rivals();
+  }
+
+  @Override
   public FieldChanges changes() {
     return curated.changes();
   }

@@ -140,6 +140,14 @@ record TimeParts(Table table) {
   /** The columns of a date, followed by those of the hour, minute and second that exist. */
   List<Integer> withClock(List<Integer> date) {
     List<Integer> indexes = new ArrayList<>(date);
+    int minute = find("minute");
+    if (find("hour") < 0
+        && minute == date.getLast() + 1
+        && HourCells.areMinutesOfDay(table.values(minute))
+        && repeats(date)) {
+      indexes.add(minute);
+      return indexes;
+    }
     for (String part : List.of("hour", "minute", "second")) {
       int last = indexes.getLast();
       int index = find(part);
@@ -231,7 +239,8 @@ record TimeParts(Table table) {
       return "";
     }
     List<String> hours = table.values(indexes.get(dateParts));
-    if (hours.stream().anyMatch(cell -> cell.contains(":") || cell.matches("[0-9]+[.,][0-9]+"))) {
+    if (hours.stream().anyMatch(cell -> cell.contains(":") || cell.matches("[0-9]+[.,][0-9]+"))
+        || HourCells.areMinutesOfDay(hours)) {
       return "";
     }
     return HourCells.areHourMinute(table, indexes.get(dateParts))

@@ -92,9 +92,31 @@ public final class MappedPlanner {
     found.corrections = new MappingOverrides(found.table, given, profile, "");
     TableSection section = new MappedPlanner(profile, mapping, found, null).open();
     if (!mapping.isStationList()) {
+      requireDistinct(found, found.corrections, mapping);
       ReadSensors.report(found, found.corrections, found.report.uses, mapping, index -> 0);
     }
     return section;
+  }
+
+  /** Refuses a profile's table if columns that the profile does not define cannot be told apart. */
+  private static void requireDistinct(
+      FoundTable found, MappingOverrides corrections, ColumnMapping profile) {
+    List<Question> questions =
+        new EqualHeadings(found.table, found.report.uses, corrections)
+            .questions(index ->
+                profile.targets().stream()
+                    .noneMatch(
+                        one -> References.findAll(found.table, one.reference()).contains(index)));
+    if (!questions.isEmpty()) {
+      throw FormatException.asking(
+          questions.stream()
+              .map(Question::reason)
+              .collect(
+                  Collectors.joining(
+                      "; ", "", "; nothing was stored: say what each is with --column")),
+          questions,
+          null);
+    }
   }
 
   private TableSection open() {

@@ -61,6 +61,9 @@ final class MappedTimes {
     if (timing.isDaily()) {
       field.atEndOfDay(row -> true);
     }
+    if (timing.midnightEndsDate()) {
+      field.endDatesAtMidnight();
+    }
     if (timing.formerZone() != null) {
       field.before(timing.formerUntilYear(), timing.formerZone());
     }

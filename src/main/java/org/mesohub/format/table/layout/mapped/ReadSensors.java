@@ -61,6 +61,7 @@ public final class ReadSensors {
     if (sensors.size() > DESCRIBED_MAX) {
       sensors.removeIf(one -> !one.basis().decides());
     }
+    context.recordedAs = overrides.key;
     context
         .sink()
         .sensors(

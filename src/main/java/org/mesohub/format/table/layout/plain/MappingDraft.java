@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.plain;
 
+import org.mesohub.format.table.layout.mapped.EqualHeadings;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -182,6 +183,13 @@ public final class MappingDraft {
     refuse(question.reason());
   }
 
+  /** As {@link #require}, for a column whose line in the offered mapping the user must write. */
+  private void leaveOpen(Question question) {
+    offered.removeIf(line -> line.get().endsWith(" = " + question.column()));
+    offer("?[?] = " + question.column());
+    require(question);
+  }
+
   /** A question that mapping lines answer, and without which the table can be read. */
   void propose(Question question) {
     corrections.proposals.add(question);
@@ -285,7 +293,9 @@ public final class MappingDraft {
         isProposed
             ? "confirm the proposals below with --accept, or correct the lines and pass them as --mapping"
             : "save the lines below as a file, replace each ?, and pass it as --mapping"
-                + (text.contains("[?] = ") ? ", or pass --units or --column" : "");
+                + (text.contains("[?] = ")
+                    ? ", or pass --units or --column"
+                    : asked.stream().anyMatch(one -> !one.column().isEmpty()) ? ", or pass --column" : "");
     String more =
         unclear.size() > REASONS_SHOWN ? "; and " + (unclear.size() - REASONS_SHOWN) + " more" : "";
     return Stream.concat(reasons.stream(), unclear.stream().limit(REASONS_SHOWN))
@@ -296,6 +306,9 @@ public final class MappingDraft {
   public TableSection execute() {
     proposeRelated();
     checkRecords();
+    if (!found.export.isCertain()) {
+      new EqualHeadings(found.table, uses, corrections).questions(index -> true).forEach(this::leaveOpen);
+    }
     boolean isRecorded = !found.export.isCertain() && !keepsOwnNames;
     if (isRecorded
         && found.table.context().recall().wantsReview()

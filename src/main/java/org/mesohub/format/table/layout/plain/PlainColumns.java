@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.plain;
 
+import org.mesohub.format.table.layout.columns.StatedUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -73,6 +74,9 @@ final class PlainColumns {
 
   /** The references of the known names whose series keep their own names. */
   final Set<String> running = new HashSet<>();
+
+  /** The references of the columns whose unit the put or the rows give. */
+  private final Set<String> withGivenUnit = new HashSet<>();
 
   private final Set<String> offered = new HashSet<>();
 
@@ -274,8 +278,15 @@ final class PlainColumns {
                 corrections.statedUnit(index))));
     Iterator<Meaning> meanings =
         ColumnMeanings.of(fields, period, corrections.units::unitOf).iterator();
+    var unread = new UnreadUnits(table);
     guesses.replaceAll((index, guess) -> {
       Meaning meaning = meanings.next();
+      if (corrections.statedUnit(index).isEmpty()
+          && meaning.certainty() == Certainty.LIKELY
+          && corrections.units.unitOf(meaning.column()).isEmpty()
+          && !StatedUnit.of(table, index).confirms(meaning.column())) {
+        meaning = unread.checked(meaning);
+      }
       if (unitless.containsKey(index) && isEmpty(index)) {
         return guess;
       }
@@ -290,6 +301,9 @@ final class PlainColumns {
                 "its height may be a depth",
                 List.of(),
                 air);
+      }
+      if (!corrections.statedUnit(index).isEmpty() && !meaning.lacksUnit()) {
+        withGivenUnit.add(reference);
       }
       ColumnGuess decided = decide(reference, names.headings.heading(index), guess, meaning);
       if (!decided.equals(guess) && !corrections.hasScale(index)) {
@@ -415,7 +429,7 @@ final class PlainColumns {
     if (guess.lacksUnit() && meaning == null) {
       draft.question(question);
     } else if (guess.lacksUnit()) {
-      draft.refuse(question);
+      draft.refuse(withGivenUnit.contains(reference) ? "'" + heading.text() + "' has an unclear meaning" : question);
     }
     Column open = period.removed(meaning == null ? guess.column() : meaning.column());
     if (meaning != null) {

@@ -136,11 +136,19 @@ final class TableKeys {
     } else {
       draft.ask(Question.of(ReadOption.STATION, "no column names the station"));
       draft.openToOption(
-          "no column names the station: pass --station ID",
+          "no column names the station: pass --station ID"
+              + (mayBeWide() ? " (if each column is a station, --column '*=VARIABLE[UNIT]')" : ""),
           "The id of the station, or: station = COLUMN. If each column is a station: station = *",
           "station : ?");
     }
     return KeyField.station(context);
+  }
+
+  /** Whether the table has several columns of values, and no heading of theirs names a variable. */
+  private boolean mayBeWide() {
+    List<String> names =
+        IntStream.range(0, table.width()).filter(this::isOpen).mapToObj(table::name).toList();
+    return table.hasHeading() && names.size() > 1 && names.stream().noneMatch(TableShape::namesVariable);
   }
 
   /** Whether neither an option, a line of the mapping nor a heading names the station. */

@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.plain;
 
+import org.mesohub.format.table.layout.columns.StationColumn;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -139,7 +140,10 @@ final class TableShape {
     if (variable < 0 && table.headings().stream().allMatch(one -> one.unit().isEmpty())) {
       variable = table.indexOfKey(KeyHeadings.list("variable-likely"));
     }
-    if (!keys.holdsLabels(variable) || !table.heading(value).unit().isEmpty()) {
+    if (!keys.holdsLabels(variable)
+        || !table.heading(value).unit().isEmpty()
+        || (variable == StationColumn.of(table, keys::isOpen)
+            && table.values(variable).stream().distinct().noneMatch(TableShape::namesVariable))) {
       return -1;
     }
     keys.confirm(

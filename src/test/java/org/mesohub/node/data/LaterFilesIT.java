@@ -1,0 +1,381 @@
+package org.mesohub.node.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDateTime;
+import java.util.Locale;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A station's later files keep the meanings of their columns, or are held back with a question. */
+class LaterFilesIT extends CommandsOnNode {
+  private static final String SOIL = "--zone UTC --column $2=soil_temperature[Cel]@-0.1";
+  private static final String TWO = "time,Temp (C),Temp (C),RH (%)";
+
+  /** The 24 hours of a day of July 2024, after a heading. */
+  private static String day(String heading, int day, IntFunction<String> cells) {
+    return IntStream.range(0, 24)
+        .mapToObj(hour -> "2024-07-%02d %02d:00,%s\n".formatted(day, hour, cells.apply(hour)))
+        .collect(Collectors.joining("", heading + "\n", ""));
+  }
+
+  /** 29 at 15:00, and 15 at 03:00. */
+  private static double air(int hour) {
+    return 22 + 7 * Math.cos((hour - 15) * Math.PI / 12);
+  }
+
+  private static String number(double value) {
+    return String.format(Locale.ROOT, "%.1f", value);
+  }
+
+  private static String twoTemperatures(int hour) {
+    return number(14 + hour / 10.0) + "," + number(air(hour)) + ",70";
+  }
+
+  /** The message with which a file of station X is refused. */
+  private String heldBack(String network, String options, String table) {
+    Run run =
+        run(ops, "put - --network %s --station X %s".formatted(network, options).strip(), table, false);
+    assertThat(run.code()).as(run.out()).isNotZero();
+    assertThat(run.err()).contains("nothing was stored");
+    return run.err();
+  }
+
+  @Test
+  void equalHeadingsKeepTheirMeaningsWhileOtherColumnsComeAndGo() {
+    put("equal", SOIL, day(TWO, 1, LaterFilesIT::twoTemperatures));
+    put("equal", "", day(TWO + ",Batt (V)", 2, hour -> twoTemperatures(hour) + ",12.6"));
+    String moved = "time,Batt (V),Temp (C),Temp (C),RH (%)";
+    put("equal", "", day(moved, 3, hour -> "12.6," + twoTemperatures(hour)));
+    put("equal", "", day(moved, 4, hour -> "12.6," + twoTemperatures(hour)));
+    ok("put - --network equal --station Y --zone UTC", day(TWO, 5, LaterFilesIT::twoTemperatures));
+
+    assertThat(values("--network equal --var air_temperature"))
+        .hasSize(5 * 24)
+        .filteredOn(value -> value.contains("T15:00"))
+        .allMatch(value -> value.endsWith(" air_temperature[Cel]=29.0"));
+    assertThat(values("--network equal --var soil_temperature")).hasSize(5 * 24);
+  }
+
+  @Test
+  void aCorrectedPositionFollowsItsColumnInEveryLaterFile() {
+    put("set", "--zone UTC --column $2=own --column $3=air_temperature[Cel]", day(TWO, 1, LaterFilesIT::twoTemperatures));
+    ok("sensors set --network set --station X $2=soil_temperature[Cel]@-0.1");
+    for (int day = 2; day <= 3; day++) {
+      put("set", "", day("time,Batt (V),Temp (C),Temp (C),RH (%)", day, hour -> "12.6," + twoTemperatures(hour)));
+    }
+
+    assertThat(values("--network set --var soil_temperature"))
+        .hasSize(2 * 24)
+        .contains("2024-07-03T15:00 soil_temperature[Cel]@-0.1=15.5");
+  }
+
+  @Test
+  void theRemainingOneOfEqualHeadingsIsAskedAboutOnce() {
+    put("gone", SOIL, day(TWO, 1, LaterFilesIT::twoTemperatures));
+    String one = "time,Temp (C),RH (%)";
+    IntFunction<String> soil = hour -> number(14 + hour / 10.0) + ",70";
+
+    assertThat(heldBack("gone", "--accept", day(one, 2, soil))).contains("which of them it is");
+    put("gone", "--column Temp~(C)=soil_temperature[Cel]@-0.1", day(one, 2, soil));
+    put("gone", "", day(one, 3, soil));
+
+    assertThat(values("--network gone --var air_temperature")).hasSize(24);
+    assertThat(values("--network gone --var soil_temperature")).hasSize(3 * 24);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        TWO,
+        TWO + "\n,Soil,Air,Air",
+        "z6-1,Port 1,Port 2,Port 1\n# Records: 24,Soil,Air,Soil\nTimestamp,°C Temperature,°C Temperature,m³/m³ Water Content"
+      })
+  void equalHeadingsWithDifferentValuesDoNotBecomeSensorsUnasked(String heading) {
+    String network = "ask" + heading.length();
+    String table = day(heading, 1, LaterFilesIT::twoTemperatures);
+
+    assertThat(heldBack(network, "--zone UTC --accept", table)).contains("$2 and $3 have the same heading");
+    put(network, SOIL, table);
+
+    assertThat(values("--network " + network)).contains("2024-07-01T15:00 air_temperature[Cel]=29.0");
+  }
+
+  private static String hobo(int serial, int day) {
+    return IntStream.range(0, 24)
+        .mapToObj(hour -> "%d,07/%d/24 %02d:00:00,%s\n".formatted(hour + 1, day, hour, number(air(hour))))
+        .collect(
+            Collectors.joining(
+                "",
+                "\"Plot Title: 1\"\n\"#\",\"Date Time, GMT+00:00\",\"H08 Temp., °C (LGR S/N: %d)\"\n".formatted(serial),
+                ""));
+  }
+
+  @Test
+  void aReplacedLoggerContinuesTheSeriesOfItsOwnStation() {
+    put("serial", "--column $3=soil_temperature[Cel]@-0.1", hobo(1001, 14));
+    ok("put - --network serial --station Y --column $3=air_temperature[Cel]", hobo(2001, 14));
+
+    put("serial", "", hobo(1002, 15));
+    ok("put - --network serial --station Y", hobo(2002, 15));
+
+    assertThat(values("--network serial --station X"))
+        .hasSize(48)
+        .allMatch(value -> value.contains(" soil_temperature[Cel]@-0.1="));
+    assertThat(values("--network serial --station Y"))
+        .hasSize(48)
+        .allMatch(value -> value.contains(" air_temperature[Cel]="));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--units english", "--column Temp=air_temperature[degF]", "--column Temp=air_temperature[degF] --remember"})
+  void aLoggerThatChangesItsUnitIsHeldBack(String answer) {
+    String network = "switch" + answer.length();
+    put(network, "--zone UTC " + answer, day("time,Temp", 1, hour -> number(air(hour) * 1.8 + 32)));
+    String celsius = day("time,Temp", 2, hour -> number(air(hour)));
+
+    assertThat(heldBack(network, "", celsius)).contains("continues only in °C");
+    assertThat(heldBack(network, "--accept", celsius)).contains("continues only in °C");
+    put(network, "--column Temp=air_temperature[Cel]", celsius);
+
+    assertThat(values("--network " + network)).contains("2024-07-02T15:00 air_temperature[Cel]=29.0");
+  }
+
+  @Test
+  void winterASpikeAndAStatedUnitPassTheJoin() {
+    put("winter", "--zone UTC --units english", day("time,Temp", 1, hour -> number(air(hour) * 1.8 + 32)));
+    put("winter", "", day("time,Temp", 2, hour -> hour == 0 ? "17.1" : number(air(hour) * 1.8 + 32)));
+    put("winter", "", day("time,Temp", 20, hour -> number(air(hour))));
+    put("winter", "", day("time,Temp", 21, hour -> number(air(hour) - 15)));
+    put("winter", "--column Temp=air_temperature[degF]", day("time,Temp", 3, hour -> number(air(hour))));
+
+    assertThat(values("--network winter")).hasSize(5 * 24).allMatch(value -> value.contains("TMPF"));
+  }
+
+  @Test
+  void impossibleRainIsHeldBackButOneSpikeIsStored() {
+    IntFunction<String> showers = hour -> hour % 4 == 1 ? "0.02" : hour % 4 == 2 ? "0.05" : "0";
+    put("rain", "--zone UTC --units english", day("time,Rain", 1, showers));
+    put("rain", "", day("time,Rain", 2, hour -> hour == 13 ? "24.6" : showers.apply(hour)));
+
+    assertThat(
+            heldBack(
+                "rain",
+                "",
+                day("time,Rain", 3, hour -> hour == 12 ? "5.2" : hour == 13 ? "24.6" : hour == 15 ? "12.8" : "0")))
+        .contains("625 mm in one row");
+    assertThat(values("--network rain")).hasSize(48);
+  }
+
+  private static String stations(int first, int last, int rows, String start) {
+    var table = new StringBuilder("station,time,Temp\n");
+    for (int station = first; station <= last; station++) {
+      for (int row = 0; row < rows; row++) {
+        table.append("P%d,%s,%d\n".formatted(station, LocalDateTime.parse(start).plusHours(row), 20 + row % 5));
+      }
+    }
+    return table.toString();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 18})
+  void everyStationOfAFileKeepsItsAnswers(int count) {
+    String network = "many" + count;
+    String put = "put - --network " + network;
+    ok(put + " --units english --zone -05:00", stations(1, count, 2_400 / count, "2023-01-01T00:00"));
+    ok(put, stations(count, count + 1, 2, "2024-01-01T00:00"));
+    ok(put, stations(count + 1, count + 1, 2, "2024-02-01T00:00"));
+
+    assertThat(values("--network %s --station P%d".formatted(network, count)))
+        .contains("2024-01-01T05:00 TMPF=20");
+    assertThat(values("--network %s --station P%d".formatted(network, count + 1)))
+        .contains("2024-02-01T05:00 TMPF=20");
+  }
+
+  @Test
+  void laterStationsKeepAnswersThatDifferFromTheNetworks() {
+    String put = "put - --network own";
+    ok(put + " --units metric --zone UTC", stations(1, 1, 2, "2023-01-01T00:00"));
+    ok(put + " --units english --zone -05:00", stations(2, 20, 2, "2023-01-01T00:00"));
+    ok(put, stations(20, 20, 2, "2024-01-01T00:00"));
+    ok(put, stations(1, 1, 2, "2024-01-01T00:00"));
+
+    assertThat(values("--network own --station P20")).contains("2024-01-01T05:00 TMPF=20");
+    assertThat(values("--network own --station P1")).contains("2024-01-01T00:00 air_temperature[Cel]=20");
+  }
+
+  private static String midnightLast(int first, int last) {
+    var table = new StringBuilder("Date,Time,Temp (C)\n");
+    for (int day = first; day <= last; day++) {
+      for (int hour = 1; hour <= 24; hour++) {
+        table.append("2024-07-%d,%02d:00,%d.%02d\n".formatted(day, hour % 24, day, hour));
+      }
+    }
+    return table.toString();
+  }
+
+  @Test
+  void aMidnightAfterTheEveningOfItsDateEndsThatDate() {
+    assertThat(heldBack("last", "--zone UTC", midnightLast(14, 15))).contains("midnight : end");
+    put("last", "--zone UTC --accept", midnightLast(14, 15));
+    put("last", "", "Date,Time,Temp (C)\n2024-07-16,00:00,16.24\n2024-07-17,24:00,17.24\n");
+
+    assertThat(values("--network last"))
+        .filteredOn(value -> value.contains("T00:00"))
+        .containsExactly(
+            "2024-07-15T00:00 air_temperature[Cel]=14.24",
+            "2024-07-16T00:00 air_temperature[Cel]=15.24",
+            "2024-07-17T00:00 air_temperature[Cel]=16.24",
+            "2024-07-18T00:00 air_temperature[Cel]=17.24");
+  }
+
+  @Test
+  void aDayThatIsRepeatedOrRunsBackwardsKeepsItsMidnight() {
+    var rows = day("time,Temp (C)", 1, hour -> number(air(hour))).lines().skip(1).toList();
+    put("twice", "--zone UTC", "time,Temp (C)\n" + (String.join("\n", rows) + "\n").repeat(3));
+    put("back", "--zone UTC", "time,Temp (C)\n" + String.join("\n", rows.reversed()));
+
+    assertThat(values("--network twice")).hasSize(24).isEqualTo(values("--network back"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Date,Time,Rain (mm)|2024-07-%d,24:00", "Date,Hour,Rain (mm)|7/%d/2024,24", "time,Rain (mm)|2024-07-%dT24:00:00"})
+  void aDailyRowOfHour24StaysOnItsDate(String form) {
+    String network = "daily" + form.length();
+    String[] parts = form.split("\\|", -1);
+    String table =
+        IntStream.rangeClosed(14, 20)
+            .mapToObj(day -> parts[1].formatted(day) + (day == 14 ? ",5\n" : ",0\n"))
+            .collect(Collectors.joining("", parts[0] + "\n", ""));
+
+    assertThat(heldBack(network, "--zone UTC", table)).contains("interval : day");
+    put(network, "--zone UTC --accept", table);
+
+    assertThat(values("--network " + network + " --var precipitation"))
+        .first()
+        .asString()
+        .startsWith("2024-07-14T23:59")
+        .endsWith("=5");
+  }
+
+  @Test
+  void datesThatASpreadsheetHasTurnedAreHeldBack() {
+    String may = "time,Temp (C)\n05/30/21 12:00:00,11\n05/31/21 12:00:00,12\n";
+
+    assertThat(heldBack("turned", "--zone UTC --accept", may + "2006-01-21 12:00,13\n"))
+        .contains("jump from 2021-05-31 to 2006-01-21");
+    put("turned", "--zone UTC", may + "2021-06-01 12:00,13\n");
+
+    assertThat(values("--network turned")).hasSize(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"YEAR,MONTH,DAY,MINUTE|2023,10,14", "Date,Minute|2023-10-14", "Year,DOY,Minute|2023,287"})
+  void minutesOfTheDayAreNoClock(String form) {
+    String network = "minutes" + form.length();
+    String[] parts = form.split("\\|", -1);
+    put(
+        network,
+        "--zone UTC",
+        IntStream.range(0, 48)
+            .mapToObj(row -> "%s,%d,8.%02d\n".formatted(parts[1], 30 * row, row))
+            .collect(Collectors.joining("", parts[0] + ",Temp (C)\n", "")));
+
+    assertThat(values("--network " + network))
+        .hasSize(48)
+        .contains("2023-10-14T02:00 air_temperature[Cel]=8.04", "2023-10-14T23:30 air_temperature[Cel]=8.47");
+  }
+
+  @Test
+  void theOfferedDateFormatReadsBareHours() {
+    String table = "Date,Hour,Temp (C)\n5/1/2024,0,17.1\n5/1/2024,1,15.9\n5/1/2024,13,25.0\n";
+
+    assertThat(heldBack("hours", "--zone UTC", table)).contains("--time-format M/d/yyyy");
+    put("hours", "--zone UTC --time-format M/d/yyyy", table);
+
+    assertThat(values("--network hours")).hasSize(3).contains("2024-05-01T13:00 air_temperature[Cel]=25.0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"time,Temp\n,Air\n,°F|", "# In degrees Fahrenheit.\ntime,Temp|", "time,Temp,units|,imperial"})
+  void textThatNamesAnotherUnitWithholdsTheProposal(String form) {
+    String[] parts = form.split("\\|", -1);
+
+    assertThat(heldBack("text", "--zone UTC --accept", day(parts[0], 1, hour -> number(air(hour)) + parts[1])))
+        .contains("but the file says");
+  }
+
+  @Test
+  void textThatNamesTheProposedUnitOrNoneLeavesIt() {
+    put("agree", "--zone UTC --accept", day("# Celsius, not Fahrenheit; in a 2 m screen\ntime,Temp", 1, hour -> number(air(hour))));
+
+    assertThat(values("--network agree")).contains("2024-07-01T15:00 air_temperature[Cel]=29.0");
+  }
+
+  @Test
+  void theOptionColumnNamesTimesAndStations() {
+    String table = "Time,Sampled,Where,Temp (C)\n2024-07-0%1$d 00:07,2024-07-0%1$d 00:00,A,17.1\n";
+    ok("put - --network roles --zone UTC --column Sampled=time --column Where=station", table.formatted(1));
+    ok("put - --network roles", table.formatted(2));
+    put(
+        "parts",
+        "--zone UTC --column d=hour --column a=day --column b=month --column c=year",
+        "a,b,c,d,Temp (C)\n3,7,2024,5,17.1\n");
+
+    assertThat(values("--network roles --station A --var air_temperature"))
+        .containsExactly("2024-07-01T00:00 air_temperature[Cel]=17.1", "2024-07-02T00:00 air_temperature[Cel]=17.1");
+    assertThat(values("--network parts")).containsExactly("2024-07-03T05:00 air_temperature[Cel]=17.1");
+  }
+
+  @Test
+  void theOfferedAnswerMakesEachColumnAStationForGood() {
+    IntFunction<String> cells = hour -> number(air(hour)) + ",14.5";
+    String put = "put - --network wide";
+
+    assertThat(run(ops, put + " --zone UTC", day("Date,North,South", 1, cells), false).err())
+        .contains("--column '*=VARIABLE[UNIT]'");
+    ok(put + " --zone UTC --column *=air_temperature[Cel]", day("Date,North,South", 1, cells));
+    ok(put, day("Date,North,South", 2, cells));
+
+    assertThat(values("--network wide --station North")).hasSize(48).contains("2024-07-02T15:00 air_temperature[Cel]=29.0");
+  }
+
+  @Test
+  void theColumnOfTheStationIsNotAlsoProposedForTheVariable() {
+    String table = "NAME,Date,VALUE\nG1,2024-07-14 13:00,0.01\nG1,2024-07-14 13:17,0.02\n";
+
+    assertThat(run(ops, "put - --network tips --zone UTC", table, false).err())
+        .contains("station = NAME", "--column")
+        .doesNotContain("variable = NAME");
+  }
+
+  @Test
+  void aGivenUnitIsNotSaidToBeMissing() {
+    assertThat(heldBack("baro", "--zone UTC --column Pressure=inHg", day("time,Pressure", 1, hour -> "29." + (70 + hour))))
+        .contains("no reduction to sea level")
+        .doesNotContain("has no unit");
+  }
+
+  @Test
+  void aRemarkBeyondTheHeadingCostsNoRowButAShiftedRowIsRejected() {
+    String table =
+        """
+        time,Temp (C),RH (%)
+        2024-07-01 00:00,17.1,70,Details
+        2024-07-01 01:00,17,2,70
+        2024-07-01 02:00,17,3,70,Details
+        2024-07-01 03:00,17.4,70
+        2024-07-01 04:00,17.5,70
+        2024-07-01 05:00,17.6,70
+        """;
+    run(ops, "put - --network remark --station X --zone UTC", table, false);
+
+    assertThat(values("--network remark --var air_temperature"))
+        .map(value -> value.substring(11, 13))
+        .containsExactly("00", "03", "04", "05");
+  }
+}
