@@ -1,14 +1,14 @@
 package org.mesohub.api;
 
-import org.mesohub.format.table.mapping.ColumnMapping;
-import java.util.stream.Collectors;
-import java.util.Locale;
-import java.util.HashMap;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.mesohub.format.ColumnText;
 import org.mesohub.format.SensorRecord;
+import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.GivenUnits;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.proto.v1.PutHeader;
@@ -42,7 +42,8 @@ public final class GivenColumns {
     }
     Map<String, String> parts = new HashMap<>();
     boolean namesDate =
-        columns.stream().anyMatch(column -> column.matches("(?is).*=\\s*(year|month|day|date)\\s*"));
+        columns.stream()
+            .anyMatch(column -> column.matches("(?is).*=\\s*(year|month|day|date)\\s*"));
     for (String column : columns) {
       try {
         Map.Entry<String, String> given = split(column);

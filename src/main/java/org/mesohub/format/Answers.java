@@ -1,12 +1,12 @@
 package org.mesohub.format;
 
-import org.mesohub.observation.StoredValues;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.StoredValues;
 
 /** What a reader knows about the answers to its {@link Question}s. */
 public record Answers(

@@ -1,7 +1,7 @@
 package org.mesohub.format;
 
-import java.util.Set;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;

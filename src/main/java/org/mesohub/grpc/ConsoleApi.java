@@ -1,6 +1,5 @@
 package org.mesohub.grpc;
 
-import org.mesohub.proto.v1.Consoles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
@@ -11,6 +10,7 @@ import org.mesohub.api.settings.StoredConsoles;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.proto.v1.ConsolePorts;
 import org.mesohub.proto.v1.ConsolePortsRequest;
+import org.mesohub.proto.v1.Consoles;
 import org.mesohub.proto.v1.CreateConsoleRequest;
 import org.mesohub.proto.v1.CreateConsoleResponse;
 import org.mesohub.proto.v1.ListConsolesRequest;

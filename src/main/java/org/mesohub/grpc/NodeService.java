@@ -1,7 +1,5 @@
 package org.mesohub.grpc;
 
-import org.mesohub.proto.internal.v1.Member;
-import org.mesohub.proto.internal.v1.Node;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
@@ -12,6 +10,8 @@ import org.mesohub.grpc.call.ProxiedCallers;
 import org.mesohub.grpc.call.RawServiceBuilder;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.proto.internal.v1.ConfigurationProposal;
+import org.mesohub.proto.internal.v1.Member;
+import org.mesohub.proto.internal.v1.Node;
 import org.mesohub.proto.internal.v1.NodeInfoRequest;
 import org.mesohub.proto.internal.v1.NodeInfoResponse;
 import org.mesohub.proto.internal.v1.PinsRequest;

@@ -1,6 +1,5 @@
 package org.mesohub.grpc;
 
-import org.mesohub.proto.v1.Link;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -32,6 +31,7 @@ import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.peer.TunnelCall;
 import org.mesohub.proto.internal.v1.NodeInvitation;
 import org.mesohub.proto.internal.v1.PartnerSetting;
+import org.mesohub.proto.v1.Link;
 import org.mesohub.proto.v1.LinkMembers;
 import org.mesohub.proto.v1.LinkMembersRequest;
 import org.mesohub.proto.v1.ReclaimRequest;
@@ -90,8 +90,7 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
     // Like a worker executor, a client that is not closed keeps the whole node reachable.
     ((VertxInternal) vertx).closeFuture().future().onComplete(closed -> sockets.close());
     this.clockMicros = clockMicros;
-    this.redeeming =
-        vertx.createSharedWorkerExecutor("mesohub-redeem", 1);
+    this.redeeming = vertx.createSharedWorkerExecutor("mesohub-redeem", 1);
   }
 
   /** Serves {@code Reclaim}; the function gets the caller's name, and blocks. */

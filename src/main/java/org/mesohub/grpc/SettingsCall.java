@@ -1,6 +1,5 @@
 package org.mesohub.grpc;
 
-import org.mesohub.proto.v1.Settings;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.vertx.core.Future;
@@ -10,6 +9,7 @@ import java.util.function.BiFunction;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.call.RawServiceBuilder;
 import org.mesohub.grpc.call.ServiceContext;
+import org.mesohub.proto.v1.Settings;
 
 /**
  * A method of {@code mesohub.v1.SettingsService}.
@@ -19,7 +19,8 @@ import org.mesohub.grpc.call.ServiceContext;
 public record SettingsCall<T>(
     String method, Parser<T> parser, BiFunction<String, T, Future<Message>> handler) {
   static Service service(ServiceContext context, List<SettingsCall<?>> calls) {
-    RawServiceBuilder builder = context.service(Settings.getDescriptor().findServiceByName("SettingsService"));
+    RawServiceBuilder builder =
+        context.service(Settings.getDescriptor().findServiceByName("SettingsService"));
     calls.forEach(call -> call.bind(builder));
     return builder.build();
   }

@@ -103,8 +103,7 @@ final class Engine {
             .withTiles(tiles, ComponentSettings.tiles(config.limits()))
             .withSummaries(days, tiles::summarizeWith);
     tiles.start(queries::tilePeriods);
-    workers =
-        node.vertx().createSharedWorkerExecutor("mesohub-work", 2 * Ports.cores());
+    workers = node.vertx().createSharedWorkerExecutor("mesohub-work", 2 * Ports.cores());
     reserve = cluster == null ? localStore : cluster.chunksInReserve();
     rejects = cluster == null ? localRejects : cluster.rejects(localRejects);
     retrieval =

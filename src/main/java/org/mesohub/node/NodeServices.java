@@ -290,7 +290,7 @@ final class NodeServices {
         vertx,
         // A separate pool: behind queries a put waits twice, and its client retries meanwhile.
         vertx.createSharedWorkerExecutor(
-                "mesohub-put", 2 * Ports.cores(), PUT_WARN_HOURS, TimeUnit.HOURS),
+            "mesohub-put", 2 * Ports.cores(), PUT_WARN_HOURS, TimeUnit.HOURS),
         engine.catalogue,
         engine.queries,
         engine.chunkStore,

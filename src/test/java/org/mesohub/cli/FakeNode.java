@@ -1,10 +1,7 @@
 package org.mesohub.cli;
 
 import static org.mesohub.support.rpc.ServiceTable.served;
-import io.vertx.grpc.server.Service;
-import org.mesohub.support.rpc.ServiceTable;
-import org.mesohub.proto.v1.ObservationServiceGrpcClient;
-import org.mesohub.proto.v1.Observations;
+
 import com.google.protobuf.ByteString;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
@@ -19,6 +16,7 @@ import io.vertx.grpc.server.GrpcServer;
 import io.vertx.grpc.server.GrpcServerOptions;
 import io.vertx.grpc.server.GrpcServerRequest;
 import io.vertx.grpc.server.GrpcServerResponse;
+import io.vertx.grpc.server.Service;
 import io.vertx.grpc.server.StatusException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,6 +26,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.mesohub.proto.v1.DeleteRequest;
 import org.mesohub.proto.v1.DeleteResponse;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.Observations;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutRequest;
 import org.mesohub.proto.v1.PutResponse;
@@ -35,6 +35,7 @@ import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.RejectsRequest;
 import org.mesohub.proto.v1.RejectsResponse;
+import org.mesohub.support.rpc.ServiceTable;
 
 /** A node that answers what a test tells it to. */
 public final class FakeNode implements AutoCloseable {
@@ -115,7 +116,8 @@ public final class FakeNode implements AutoCloseable {
               call -> call.handler(request -> call.response().end(rejects)))
           .bind(
               served(ObservationServiceGrpcClient.Delete, DeleteRequest.getDefaultInstance()),
-              call -> call.handler(request -> delete(request).onComplete(responding(call.response()))))
+              call ->
+                  call.handler(request -> delete(request).onComplete(responding(call.response()))))
           .bind(
               served(ObservationServiceGrpcClient.Query, QueryRequest.getDefaultInstance()),
               call -> call.handler(request -> query(request, call.response())));

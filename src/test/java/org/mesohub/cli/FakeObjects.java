@@ -1,23 +1,23 @@
 package org.mesohub.cli;
 
 import static org.mesohub.support.rpc.ServiceTable.served;
-import io.vertx.grpc.server.Service;
-import org.mesohub.support.rpc.ServiceTable;
-import org.mesohub.proto.v1.ObjectServiceGrpcClient;
-import org.mesohub.proto.v1.Objects;
+
 import com.google.protobuf.ByteString;
-import io.vertx.core.Future;
 import io.vertx.core.streams.ReadStream;
 import io.vertx.core.streams.WriteStream;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.GrpcServerResponse;
+import io.vertx.grpc.server.Service;
 import io.vertx.grpc.server.StatusException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.mesohub.proto.v1.DeleteObjectRequest;
 import org.mesohub.proto.v1.ObjectInfo;
+import org.mesohub.proto.v1.ObjectServiceGrpcClient;
+import org.mesohub.proto.v1.Objects;
 import org.mesohub.proto.v1.PutObjectRequest;
 import org.mesohub.proto.v1.PutObjectResponse;
+import org.mesohub.support.rpc.ServiceTable;
 
 /** Objects of a node that answers what a test tells it to. */
 public final class FakeObjects {

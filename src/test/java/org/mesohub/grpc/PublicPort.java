@@ -1,7 +1,5 @@
 package org.mesohub.grpc;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.DeploymentOptions;
@@ -244,18 +242,18 @@ public final class PublicPort implements AutoCloseable {
   public static <Q, A> Outcome<A> call(GrpcClientRequest<Q, A> request, List<Q> messages)
       throws Exception {
     Future<Outcome<A>> outcome = outcome(request);
-      for (int i = 0; i < messages.size() - 1; i++) {
-        request.write(messages.get(i));
-      }
-      // The last one goes together with the half-close: a unary answer may be faster than a
-      // half-close after it.
-      if (messages.isEmpty()) {
-        // Without this, Vert.x drops the headers of a request that has no message.
-        request.format(WireFormat.PROTOBUF).writeHead();
-        request.end();
-      } else {
-        request.end(messages.get(messages.size() - 1));
-      }
+    for (int i = 0; i < messages.size() - 1; i++) {
+      request.write(messages.get(i));
+    }
+    // The last one goes together with the half-close: a unary answer may be faster than a
+    // half-close after it.
+    if (messages.isEmpty()) {
+      // Without this, Vert.x drops the headers of a request that has no message.
+      request.format(WireFormat.PROTOBUF).writeHead();
+      request.end();
+    } else {
+      request.end(messages.get(messages.size() - 1));
+    }
     return await(outcome);
   }
 

@@ -1,6 +1,7 @@
 package org.mesohub.api.settings;
 
 import static org.mesohub.format.table.mapping.ColumnIdentity.POSITION;
+
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;

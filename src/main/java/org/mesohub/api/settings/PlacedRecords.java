@@ -14,8 +14,9 @@ import org.mesohub.format.table.mapping.ColumnIdentity;
 import org.mesohub.observation.Column;
 
 /**
- * The records of a table, placed on the columns of one file by their {@link ColumnIdentity}. A record
- * names a column as an earlier file had it, perhaps at another position or with another serial number.
+ * The records of a table, placed on the columns of one file by their {@link ColumnIdentity}. A
+ * record names a column as an earlier file had it, perhaps at another position or with another
+ * serial number.
  */
 public record PlacedRecords(
     List<SensorRecord> sensors, Map<Integer, List<SensorRecord>> rivals, FieldChanges changes)
@@ -58,10 +59,14 @@ public record PlacedRecords(
         records.changes().changes().stream()
             .flatMap(change -> placed(change, recorded, headings))
             .toList();
-    return new PlacedRecords(sensors, rivals, new FieldChanges(changes, records.changes().current()));
+    return new PlacedRecords(
+        sensors, rivals, new FieldChanges(changes, records.changes().current()));
   }
 
-  /** The indexes of the columns that a record may mean; empty if it names its column as the file does. */
+  /**
+   * The indexes of the columns that a record may mean; empty if it names its column as the file
+   * does.
+   */
   private static Optional<List<Integer>> movedTo(
       SensorRecord sensor, List<String> recorded, List<String> headings) {
     String heading = sensor.heading();
@@ -76,8 +81,7 @@ public record PlacedRecords(
     String name = ColumnIdentity.name(heading);
     return name.equalsIgnoreCase(heading) || headings.stream().anyMatch(heading::equalsIgnoreCase)
         ? Optional.empty()
-        : Optional.of(
-ColumnIdentity.indexes(name, headings));
+        : Optional.of(ColumnIdentity.indexes(name, headings));
   }
 
   /** A change of a position follows its column. One of a replaced logger ends with that. */

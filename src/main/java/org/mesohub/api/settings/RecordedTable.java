@@ -1,7 +1,5 @@
 package org.mesohub.api.settings;
 
-import org.mesohub.format.TableSensors;
-import org.mesohub.format.table.mapping.ColumnIdentity;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Comparator;
@@ -20,6 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FieldChanges;
 import org.mesohub.format.SensorRecord;
+import org.mesohub.format.TableSensors;
+import org.mesohub.format.table.mapping.ColumnIdentity;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.StoredSensors;

@@ -1,10 +1,8 @@
 package org.mesohub.api.settings;
 
-import java.util.HashSet;
-import org.mesohub.format.table.mapping.ColumnIdentity;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -16,6 +14,7 @@ import org.mesohub.format.ColumnText;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.format.SensorRecord.Basis;
 import org.mesohub.format.SensorRecords;
+import org.mesohub.format.table.mapping.ColumnIdentity;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.PutCode;
@@ -154,7 +153,10 @@ public final class TableRecording {
     next.addAllStations(added);
     for (StoredSensors.Entry.Builder entry : next.getEntriesBuilderList()) {
       if (!entry.hasChange() && before.isOwn(entry.build(), put.stations)) {
-        added.stream().filter(id -> !entry.getStationsList().contains(id)).toList().forEach(entry::addStations);
+        added.stream()
+            .filter(id -> !entry.getStationsList().contains(id))
+            .toList()
+            .forEach(entry::addStations);
       }
     }
   }

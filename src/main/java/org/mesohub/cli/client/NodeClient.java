@@ -2,7 +2,6 @@ package org.mesohub.cli.client;
 
 import static java.util.stream.Collectors.joining;
 
-import org.mesohub.support.rpc.CheckedClient;
 import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -45,6 +44,7 @@ import org.mesohub.http.PartialPolicy;
 import org.mesohub.proto.v1.ClusterServiceGrpcClient;
 import org.mesohub.proto.v1.ClusterStatusRequest;
 import org.mesohub.proto.v1.ClusterStatusResponse;
+import org.mesohub.support.rpc.CheckedClient;
 import org.mesohub.support.tls.ClusterTrust;
 import org.mesohub.support.tls.TlsDiagnosis;
 
@@ -151,7 +151,8 @@ public final class NodeClient implements AutoCloseable {
     this.newClients =
         () ->
             IntStream.range(0, connections)
-                .<GrpcClient>mapToObj(i -> new CheckedClient(vertx, grpc, vertx.createHttpClient(http)))
+                .<GrpcClient>mapToObj(
+                    i -> new CheckedClient(vertx, grpc, vertx.createHttpClient(http)))
                 .toList();
   }
 

@@ -2,10 +2,6 @@ package org.mesohub.cluster.replication;
 
 import static org.mesohub.support.rpc.ServiceTable.served;
 
-import org.mesohub.proto.internal.v1.StatRequest;
-import org.mesohub.support.rpc.ServiceTable;
-import org.mesohub.proto.internal.v1.ChunkServiceGrpcClient;
-import org.mesohub.proto.internal.v1.Chunks;
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -16,6 +12,8 @@ import io.vertx.grpc.server.Service;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.proto.internal.v1.ChunkServiceGrpcClient;
+import org.mesohub.proto.internal.v1.Chunks;
 import org.mesohub.proto.internal.v1.DeleteChunksRequest;
 import org.mesohub.proto.internal.v1.DeleteChunksResponse;
 import org.mesohub.proto.internal.v1.GetChunkRequest;
@@ -26,11 +24,13 @@ import org.mesohub.proto.internal.v1.PresentRequest;
 import org.mesohub.proto.internal.v1.PresentResponse;
 import org.mesohub.proto.internal.v1.PutChunksRequest;
 import org.mesohub.proto.internal.v1.PutChunksResponse;
+import org.mesohub.proto.internal.v1.StatRequest;
 import org.mesohub.proto.internal.v1.StatResponse;
 import org.mesohub.storage.segment.ChunkId;
 import org.mesohub.storage.store.StoreException;
 import org.mesohub.storage.store.StoreException.Reason;
 import org.mesohub.support.concurrent.Futures;
+import org.mesohub.support.rpc.ServiceTable;
 
 /**
  * {@code mesohub.internal.v1.ChunkService}: this node's chunks for its peers. For the internal port
@@ -55,12 +55,24 @@ public final class ChunkService {
   public static Service of(Vertx vertx, LocalChunks local, Consumer<ChunkId> onCorrupt) {
     var chunks = new ChunkService(vertx, local, onCorrupt);
     return new ServiceTable(Chunks.getDescriptor().findServiceByName("ChunkService"))
-        .bind(served(ChunkServiceGrpcClient.Put, PutChunksRequest.getDefaultInstance()), unary(chunks::put))
-        .bind(served(ChunkServiceGrpcClient.Get, GetChunkRequest.getDefaultInstance()), unary(chunks::get))
-        .bind(served(ChunkServiceGrpcClient.Present, PresentRequest.getDefaultInstance()), unary(chunks::present))
-        .bind(served(ChunkServiceGrpcClient.Delete, DeleteChunksRequest.getDefaultInstance()), unary(chunks::delete))
-        .bind(served(ChunkServiceGrpcClient.List, ListChunksRequest.getDefaultInstance()), unary(chunks::list))
-        .bind(served(ChunkServiceGrpcClient.Stat, StatRequest.getDefaultInstance()), unary(request -> chunks.stat()));
+        .bind(
+            served(ChunkServiceGrpcClient.Put, PutChunksRequest.getDefaultInstance()),
+            unary(chunks::put))
+        .bind(
+            served(ChunkServiceGrpcClient.Get, GetChunkRequest.getDefaultInstance()),
+            unary(chunks::get))
+        .bind(
+            served(ChunkServiceGrpcClient.Present, PresentRequest.getDefaultInstance()),
+            unary(chunks::present))
+        .bind(
+            served(ChunkServiceGrpcClient.Delete, DeleteChunksRequest.getDefaultInstance()),
+            unary(chunks::delete))
+        .bind(
+            served(ChunkServiceGrpcClient.List, ListChunksRequest.getDefaultInstance()),
+            unary(chunks::list))
+        .bind(
+            served(ChunkServiceGrpcClient.Stat, StatRequest.getDefaultInstance()),
+            unary(request -> chunks.stat()));
   }
 
   /** A unary handler that does not respond to a cancelled call. */

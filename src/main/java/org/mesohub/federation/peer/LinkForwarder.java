@@ -1,7 +1,5 @@
 package org.mesohub.federation.peer;
 
-import org.mesohub.support.rpc.CheckedClient;
-import io.vertx.grpc.client.GrpcClientOptions;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -16,7 +14,7 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.ProxyOptions;
 import io.vertx.core.net.SocketAddress;
-import io.vertx.grpc.client.GrpcClient;
+import io.vertx.grpc.client.GrpcClientOptions;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
 import java.net.ConnectException;
@@ -30,6 +28,7 @@ import org.mesohub.grpc.PartnerPort;
 import org.mesohub.grpc.TunnelSocket;
 import org.mesohub.proto.v1.LinkMessage;
 import org.mesohub.proto.v1.LinkServiceGrpcClient;
+import org.mesohub.support.rpc.CheckedClient;
 import org.mesohub.support.tls.TlsDiagnosis;
 
 /**

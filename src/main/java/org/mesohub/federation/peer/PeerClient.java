@@ -1,6 +1,5 @@
 package org.mesohub.federation.peer;
 
-import org.mesohub.support.rpc.CheckedClient;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -37,6 +36,7 @@ import org.mesohub.federation.LinkRoute;
 import org.mesohub.grpc.AnswerCall;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.StatusText;
+import org.mesohub.support.rpc.CheckedClient;
 import org.mesohub.support.tls.ClusterTrust;
 import org.mesohub.support.tls.PublicTls;
 import org.mesohub.support.tls.TlsDiagnosis;

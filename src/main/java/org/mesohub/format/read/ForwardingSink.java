@@ -1,8 +1,7 @@
 package org.mesohub.format.read;
 
-import org.mesohub.format.SensorRecords;
-import java.util.Set;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.mesohub.format.HeldField;
 import org.mesohub.format.InputTable;
@@ -11,6 +10,7 @@ import org.mesohub.format.ReadField;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.SensorRecords;
 import org.mesohub.format.StationRecord;
 import org.mesohub.format.TableSensors;
 import org.mesohub.observation.Column;

@@ -1,12 +1,12 @@
 package org.mesohub.format.table;
 
-import org.mesohub.observation.Day;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.TimeSyntax;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.Timestamps;
 
 /**

@@ -1,10 +1,10 @@
 package org.mesohub.format.table;
 
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.mesohub.Internal;
 
 /** Recognizes the forms of a column that holds the time of day as a number. */
@@ -19,13 +19,19 @@ public final class HourCells {
 
   private HourCells() {}
 
-  /** Whether the values count the minutes of the day: many end in 60 or more, as no clock does. Those
-   * that end in 99 may stand for a missing hour. */
+  /**
+   * Whether the values count the minutes of the day: many end in 60 or more, as no clock does.
+   * Those that end in 99 may stand for a missing hour.
+   */
   public static boolean areMinutesOfDay(List<String> cells) {
     int[] numbers =
         cells.stream().filter(WHOLE.asMatchPredicate()).mapToInt(Integer::parseInt).toArray();
     return 2 * numbers.length > cells.size()
-        && 10 * IntStream.of(numbers).filter(number -> number % 100 >= 60 && number % 100 < 99).count() > numbers.length
+        && 10
+                * IntStream.of(numbers)
+                    .filter(number -> number % 100 >= 60 && number % 100 < 99)
+                    .count()
+            > numbers.length
         && IntStream.of(numbers).allMatch(number -> number <= DAY_MINUTES);
   }
 

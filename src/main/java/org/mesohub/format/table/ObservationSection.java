@@ -1,18 +1,19 @@
 package org.mesohub.format.table;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import org.mesohub.observation.StationSelector;
-import java.util.function.Supplier;
-import java.util.Set;
+
 import java.time.LocalDateTime;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.table.evidence.RejectedRows;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 
@@ -196,7 +197,8 @@ final class ObservationSection implements TableSection {
     cells.stationEnd = stationEnd;
     if (plan.evidence != null) {
       // In a wide table, the columns already separate the stations.
-      plan.evidence.startRow(key, plan.series.size() > 1 ? 0 : networkEnd, micros + offsetMicros, hasShortYear);
+      plan.evidence.startRow(
+          key, plan.series.size() > 1 ? 0 : networkEnd, micros + offsetMicros, hasShortYear);
       if (plan.series.size() == 1) {
         plan.evidence.join(cells.micros, currentStation);
       }

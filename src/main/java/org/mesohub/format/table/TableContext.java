@@ -1,6 +1,5 @@
 package org.mesohub.format.table;
 
-import org.mesohub.format.SensorRecords;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.Recall;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.SensorRecord;
+import org.mesohub.format.SensorRecords;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.time.DateOrder;

@@ -1,8 +1,5 @@
 package org.mesohub.format.table;
 
-import org.mesohub.observation.StationSelector;
-import org.mesohub.format.table.evidence.Join;
-import java.util.function.Supplier;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +22,7 @@ import org.mesohub.format.SensorRecord;
 import org.mesohub.format.table.evidence.ClockSteps;
 import org.mesohub.format.table.evidence.ColumnReading;
 import org.mesohub.format.table.evidence.Finding;
+import org.mesohub.format.table.evidence.Join;
 import org.mesohub.format.table.evidence.RejectedRows;
 import org.mesohub.format.table.evidence.Replacements;
 import org.mesohub.format.table.evidence.Steps;
@@ -31,6 +30,7 @@ import org.mesohub.format.table.evidence.ValueCheck;
 import org.mesohub.format.table.evidence.ValueSample;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
@@ -278,7 +278,9 @@ public final class TableEvidence {
    * spell out are only doubted, unless the table has amounts, which need a period.
    */
   private void judgeReadings(TimeField time, Predicate<Column> isStored) {
-    Finding finding = clocks.asReadings(time.hasBareDates(), time.hasOnlyHour24, time.hasLocalTimes, isTimeStated);
+    Finding finding =
+        clocks.asReadings(
+            time.hasBareDates(), time.hasOnlyHour24, time.hasLocalTimes, isTimeStated);
     if (finding == null) {
       return;
     }
@@ -364,7 +366,8 @@ public final class TableEvidence {
             join.finding(
                 watch.reading,
                 micros ->
-                    answers.valuesBefore(of.network(), of.station(), watch.reading.column(), micros));
+                    answers.valuesBefore(
+                        of.network(), of.station(), watch.reading.column(), micros));
       }
     }
     return Optional.ofNullable(finding);
@@ -391,7 +394,10 @@ public final class TableEvidence {
 
   private void report(Finding finding, Question question, boolean isStated) {
     SensorRecord recorded = table.context().recalled.get(question.column());
-    if (isStated && finding.isDecisive() && recorded != null && (finding.showsChange() || isUnconfirmed(recorded))) {
+    if (isStated
+        && finding.isDecisive()
+        && recorded != null
+        && (finding.showsChange() || isUnconfirmed(recorded))) {
       String proposal = recorded.isProvisional() ? question.proposal() : "";
       Notice reason =
           recorded.isProvisional() ? question.notice() : PutCode.RECORD_UNFIT.of(question.notice());

@@ -1,9 +1,9 @@
 package org.mesohub.format.table;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.UnaryOperator;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.format.text.CsvFields;
 
@@ -35,7 +35,9 @@ public final class TimeJoiner {
   /** The digits of that column with its leading zeros: 4 if 30 is 00:30, and 6 with seconds. */
   private final int clockDigits;
 
-  /** Makes a clock of the last column, if that counts the hours or minutes of the day; else null. */
+  /**
+   * Makes a clock of the last column, if that counts the hours or minutes of the day; else null.
+   */
   private final @Nullable UnaryOperator<String> countedClock;
 
   /**

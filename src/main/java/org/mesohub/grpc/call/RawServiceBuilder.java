@@ -1,6 +1,5 @@
 package org.mesohub.grpc.call;
 
-import org.mesohub.support.rpc.ServiceTable;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
@@ -12,7 +11,6 @@ import io.vertx.grpc.common.GrpcMessageDecoder;
 import io.vertx.grpc.common.GrpcMessageEncoder;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.ServiceMethod;
-import io.vertx.grpc.common.ServiceName;
 import io.vertx.grpc.server.GrpcServerRequest;
 import io.vertx.grpc.server.Service;
 import io.vertx.grpc.server.StatusException;
@@ -26,6 +24,7 @@ import org.mesohub.api.Caller;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.Principal;
+import org.mesohub.support.rpc.ServiceTable;
 
 /**
  * Builds a gRPC service from methods that work on serialized messages. Vert.x's typed methods

@@ -39,7 +39,9 @@ public final class RawStatus {
     HttpServerResponse response = request.response();
     boolean begun = response.headWritten();
     // In Vert.x 5.2.3, ended() stays false after an end with trailers.
-    if (!response.ended() && !response.closed() && !(begun && response.trailers().contains(STATUS))) {
+    if (!response.ended()
+        && !response.closed()
+        && !(begun && response.trailers().contains(STATUS))) {
       if (!begun) {
         response.putHeader("content-type", "application/grpc+proto");
       }

@@ -69,7 +69,8 @@ public final class StatusMessage {
     if (Proxy.isProxyClass(request.response().getClass())) {
       return BYTES_MAX; // a transcoded response has its status in the body
     }
-    long announced = request.connection().remoteSettings().getOrDefault(Http2Settings.MAX_HEADER_LIST_SIZE);
+    long announced =
+        request.connection().remoteSettings().getOrDefault(Http2Settings.MAX_HEADER_LIST_SIZE);
     long headers = announced >= Integer.MAX_VALUE ? DEFAULT_HEADER_BYTES : announced;
     return (int) Math.min(BYTES_MAX, headers - OTHER_FIELD_BYTES);
   }

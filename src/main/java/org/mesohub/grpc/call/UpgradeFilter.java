@@ -1,7 +1,5 @@
 package org.mesohub.grpc.call;
 
-import io.vertx.core.internal.http.HttpServerInternal;
-import io.vertx.core.internal.CloseableResource;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -10,6 +8,8 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.internal.CloseableResource;
+import io.vertx.core.internal.http.HttpServerInternal;
 import java.lang.reflect.Field;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;

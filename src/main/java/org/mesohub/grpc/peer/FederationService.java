@@ -1,6 +1,5 @@
 package org.mesohub.grpc.peer;
 
-import org.mesohub.proto.v1.Federation;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -47,6 +46,7 @@ import org.mesohub.proto.v1.AddPeerRequest;
 import org.mesohub.proto.v1.ClusterBehind;
 import org.mesohub.proto.v1.ConfirmedVersions;
 import org.mesohub.proto.v1.DigestsRequest;
+import org.mesohub.proto.v1.Federation;
 import org.mesohub.proto.v1.GiveRequest;
 import org.mesohub.proto.v1.GivenNetworks;
 import org.mesohub.proto.v1.OverflowStatus;

@@ -1,6 +1,5 @@
 package org.mesohub.grpc.service;
 
-import org.mesohub.proto.v1.Answers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
@@ -12,6 +11,7 @@ import org.mesohub.api.Right;
 import org.mesohub.api.settings.RememberedAnswers;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
+import org.mesohub.proto.v1.Answers;
 import org.mesohub.proto.v1.ForgetAnswerRequest;
 import org.mesohub.proto.v1.ListAnswersRequest;
 import org.mesohub.proto.v1.ListAnswersResponse;

@@ -2,7 +2,6 @@ package org.mesohub.grpc.service;
 
 import static org.mesohub.api.ApiException.invalid;
 
-import org.mesohub.proto.v1.BackupProto;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.grpc.server.Service;
@@ -17,6 +16,7 @@ import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.wire.DamageCodec;
 import org.mesohub.proto.v1.BackupHeader;
+import org.mesohub.proto.v1.BackupProto;
 import org.mesohub.proto.v1.RepairRequest;
 import org.mesohub.proto.v1.RepairResponse;
 import org.mesohub.proto.v1.RestoreResponse;

@@ -1,6 +1,5 @@
 package org.mesohub.grpc.service;
 
-import org.mesohub.proto.v1.Checks;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.grpc.server.Service;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +14,7 @@ import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.v1.CheckRequest;
 import org.mesohub.proto.v1.CheckResponse;
+import org.mesohub.proto.v1.Checks;
 import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.query.question.CheckQuery;

@@ -1,6 +1,5 @@
 package org.mesohub.grpc.service;
 
-import org.mesohub.proto.v1.Cluster;
 import io.vertx.grpc.server.Service;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import org.mesohub.api.Right;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.proto.v1.AddNodeRequest;
+import org.mesohub.proto.v1.Cluster;
 import org.mesohub.proto.v1.ClusterStatusRequest;
 import org.mesohub.proto.v1.ClusterStatusResponse;
 import org.mesohub.proto.v1.LeaderChange;

@@ -1,6 +1,5 @@
 package org.mesohub.grpc.service;
 
-import org.mesohub.proto.v1.Objects;
 import io.vertx.grpc.server.Service;
 import java.time.Duration;
 import org.mesohub.api.NodeApi;
@@ -14,6 +13,7 @@ import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.proto.v1.DeleteObjectRequest;
 import org.mesohub.proto.v1.GetObjectRequest;
 import org.mesohub.proto.v1.ListObjectsRequest;
+import org.mesohub.proto.v1.Objects;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.StatObjectRequest;
 

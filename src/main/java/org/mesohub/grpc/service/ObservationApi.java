@@ -2,7 +2,6 @@ package org.mesohub.grpc.service;
 
 import static org.mesohub.api.ApiException.invalid;
 
-import org.mesohub.proto.v1.Observations;
 import io.vertx.core.Future;
 import io.vertx.grpc.server.Service;
 import java.util.List;
@@ -27,6 +26,7 @@ import org.mesohub.proto.v1.DeleteResponse;
 import org.mesohub.proto.v1.FindPutResponse;
 import org.mesohub.proto.v1.FollowRequest;
 import org.mesohub.proto.v1.LatestRequest;
+import org.mesohub.proto.v1.Observations;
 import org.mesohub.proto.v1.PutToken;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.RejectsRequest;
@@ -69,8 +69,9 @@ public final class ObservationApi {
     var stats = new StatsCall(contexts, results);
     var api = new ObservationApi(node, principals);
     var reads = new ObservationReads(contexts, results);
-    return context.service(Observations.getDescriptor().findServiceByName("ObservationService")).stream(
-            "Put", Right.PUT, call -> ObservationPut.handle(node.calledBy(call.caller()), call))
+    return context
+        .service(Observations.getDescriptor().findServiceByName("ObservationService"))
+        .stream("Put", Right.PUT, call -> ObservationPut.handle(node.calledBy(call.caller()), call))
         .stream(
             "PutFiles", Right.PUT, call -> PutFilesCall.handle(node.calledBy(call.caller()), call))
         .unary("FindPut", Right.PUT, PutToken.parser(), api::findPut)

@@ -1,6 +1,5 @@
 package org.mesohub.grpc.service;
 
-import org.mesohub.proto.v1.Reports;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -18,6 +17,7 @@ import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.proto.v1.ReportResponse;
+import org.mesohub.proto.v1.Reports;
 import org.mesohub.proto.v1.WorkbookRequest;
 import org.mesohub.proto.v1.WorkbookResponse;
 import org.mesohub.query.cache.Page;

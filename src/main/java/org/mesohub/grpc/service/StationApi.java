@@ -3,7 +3,6 @@ package org.mesohub.grpc.service;
 import static org.mesohub.api.ApiException.invalid;
 import static org.mesohub.proto.v1.Scope.SCOPE_LOCAL;
 
-import org.mesohub.proto.v1.Stations;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.grpc.server.Service;
@@ -49,6 +48,7 @@ import org.mesohub.proto.v1.RuleEnd;
 import org.mesohub.proto.v1.ShowRequest;
 import org.mesohub.proto.v1.ShowResponse;
 import org.mesohub.proto.v1.StationEdit;
+import org.mesohub.proto.v1.Stations;
 import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.PartnerHistories;
 import org.mesohub.query.context.ReadContext;

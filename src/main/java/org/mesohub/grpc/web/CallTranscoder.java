@@ -58,7 +58,7 @@ public final class CallTranscoder {
       Vertx vertx, List<Service> services, PortGuard guard, Handler<HttpServerRequest> grpc) {
     this.jsonWorkers =
         vertx.createSharedWorkerExecutor(
-                "mesohub-json", Runtime.getRuntime().availableProcessors());
+            "mesohub-json", Runtime.getRuntime().availableProcessors());
     this.guard = guard;
     this.grpc = grpc;
     for (Service service : services) {

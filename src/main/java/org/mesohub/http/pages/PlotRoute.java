@@ -65,8 +65,7 @@ public final class PlotRoute {
 
   private PlotRoute(Vertx vertx, MetadataCaches caches) {
     this.caches = caches;
-    this.workers =
-        vertx.createSharedWorkerExecutor("mesohub-plot", DRAWN_MAX);
+    this.workers = vertx.createSharedWorkerExecutor("mesohub-plot", DRAWN_MAX);
   }
 
   private void serve(Exchange exchange) {

@@ -292,7 +292,8 @@ public final class Ingest implements AutoCloseable {
             .withRecords(store.records())
             .withWriters(network -> writers)
             .withValues((of, column, micros) ->
-                columns.before(settings.networks.network(of.network()), of.station(), column, micros))
+                columns.before(
+                    settings.networks.network(of.network()), of.station(), column, micros))
             .withStored((of, column) ->
                 columns.has(
                     settings.networks.network(of.network()),

@@ -1,12 +1,9 @@
 package org.mesohub.query.local;
 
-import org.mesohub.observation.Units;
-import org.mesohub.observation.StoredValues;
-import java.util.stream.IntStream;
-import java.util.Comparator;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,12 +14,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.StoredValues;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.catalog.DayEntry;
 import org.mesohub.storage.catalog.RunRef;
@@ -141,12 +141,14 @@ public final class StoredColumns {
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
         for (ColumnVector cells : batch.rows().columns()) {
           String unit = cells.column().unit();
-          if (cells.column().equals(column.withUnit(unit)) && Units.convertible(unit, column.unit())) {
+          if (cells.column().equals(column.withUnit(unit))
+              && Units.convertible(unit, column.unit())) {
             Units.Conversion conversion = Units.conversion(unit, column.unit());
             long[] times = batch.rows().timeMicros();
             IntStream.range(0, batch.rows().rows())
                 .filter(cells::isPresent)
-                .mapToObj(row -> new StoredValues.Sample(times[row], conversion.apply(cells.doubleAt(row))))
+                .mapToObj(row ->
+                    new StoredValues.Sample(times[row], conversion.apply(cells.doubleAt(row))))
                 .forEach(samples::add);
           }
         }

@@ -3,8 +3,6 @@ package org.mesohub.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.mesohub.proto.v1.ClusterStatusRequest;
-import org.mesohub.support.rpc.ServiceTable;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.grpc.server.GrpcServer;
@@ -17,9 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.api.config.HostPort;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.ClusterServiceGrpcClient;
+import org.mesohub.proto.v1.ClusterStatusRequest;
 import org.mesohub.proto.v1.ClusterStatusResponse;
 import org.mesohub.proto.v1.NodeChange;
 import org.mesohub.proto.v1.RemoveNodeRequest;
+import org.mesohub.support.rpc.ServiceTable;
 
 class LearnedMembersIT {
   private final Vertx vertx = Vertx.vertx();
@@ -87,7 +87,8 @@ class LearnedMembersIT {
     GrpcServer grpc =
         GrpcServer.server(vertx)
             .callHandler(
-                ServiceTable.served(ClusterServiceGrpcClient.Contacts, ClusterStatusRequest.getDefaultInstance()),
+                ServiceTable.served(
+                    ClusterServiceGrpcClient.Contacts, ClusterStatusRequest.getDefaultInstance()),
                 call -> {
                   if (id.equals(hung)) {
                     return;
@@ -97,7 +98,8 @@ class LearnedMembersIT {
                   }
                 })
             .callHandler(
-                ServiceTable.served(ClusterServiceGrpcClient.RemoveNode, RemoveNodeRequest.getDefaultInstance()),
+                ServiceTable.served(
+                    ClusterServiceGrpcClient.RemoveNode, RemoveNodeRequest.getDefaultInstance()),
                 call -> {
                   if (id.equals(hung)) {
                     return;

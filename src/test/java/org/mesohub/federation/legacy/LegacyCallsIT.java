@@ -2,9 +2,6 @@ package org.mesohub.federation.legacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
-import org.mesohub.support.rpc.ServiceTable;
-import org.mesohub.proto.contract.Request;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -25,8 +22,11 @@ import org.mesohub.federation.FederationSettings.Peer;
 import org.mesohub.federation.peer.PeerClient;
 import org.mesohub.federation.peer.PeerFailure;
 import org.mesohub.observation.Day;
+import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
 import org.mesohub.proto.contract.DatFragment;
+import org.mesohub.proto.contract.Request;
 import org.mesohub.proto.contract.Response;
+import org.mesohub.support.rpc.ServiceTable;
 
 /** How much text is taken of a cluster of 2018, played by a script. */
 class LegacyCallsIT {
@@ -45,7 +45,8 @@ class LegacyCallsIT {
   void start() throws Exception {
     GrpcServer script = GrpcServer.server(vertx);
     script.callHandler(
-        ServiceTable.served(CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()),
+        ServiceTable.served(
+            CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()),
         call ->
             call.handler(request -> {
               call.errorHandler(reset -> cancelled.countDown());

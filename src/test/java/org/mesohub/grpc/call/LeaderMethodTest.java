@@ -2,27 +2,27 @@ package org.mesohub.grpc.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.mesohub.proto.v1.Alerts;
-import org.mesohub.proto.v1.BackupProto;
-import org.mesohub.proto.v1.Consoles;
-import org.mesohub.proto.v1.Checks;
-import org.mesohub.proto.v1.Reports;
-import org.mesohub.proto.v1.Sensors;
-import org.mesohub.proto.v1.Settings;
-import org.mesohub.proto.v1.Objects;
-import org.mesohub.proto.v1.Answers;
-import org.mesohub.proto.v1.Link;
-import org.mesohub.proto.v1.Overview;
-import org.mesohub.proto.v1.Observations;
-import org.mesohub.proto.v1.Stations;
-import org.mesohub.proto.v1.Cluster;
-import org.mesohub.proto.v1.Federation;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.mesohub.proto.contract.ContractProto;
+import org.mesohub.proto.v1.Alerts;
+import org.mesohub.proto.v1.Answers;
+import org.mesohub.proto.v1.BackupProto;
+import org.mesohub.proto.v1.Checks;
+import org.mesohub.proto.v1.Cluster;
+import org.mesohub.proto.v1.Consoles;
+import org.mesohub.proto.v1.Federation;
+import org.mesohub.proto.v1.Link;
+import org.mesohub.proto.v1.Objects;
+import org.mesohub.proto.v1.Observations;
+import org.mesohub.proto.v1.Overview;
+import org.mesohub.proto.v1.Reports;
+import org.mesohub.proto.v1.Sensors;
+import org.mesohub.proto.v1.Settings;
+import org.mesohub.proto.v1.Stations;
 
 class LeaderMethodTest {
   /** Whoever adds a method decides here where it is answered. */

@@ -223,7 +223,11 @@ class LeaderProxyIT {
   }
 
   private static void trailersOnly(HttpServerRequest request, String status) {
-    request.response().putHeader("content-type", "application/grpc").putHeader("grpc-status", status).end();
+    request
+        .response()
+        .putHeader("content-type", "application/grpc")
+        .putHeader("grpc-status", status)
+        .end();
   }
 
   @Test

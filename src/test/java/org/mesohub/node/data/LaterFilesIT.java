@@ -39,7 +39,11 @@ class LaterFilesIT extends CommandsOnNode {
   /** The message with which a file of station X is refused. */
   private String heldBack(String network, String options, String table) {
     Run run =
-        run(ops, "put - --network %s --station X %s".formatted(network, options).strip(), table, false);
+        run(
+            ops,
+            "put - --network %s --station X %s".formatted(network, options).strip(),
+            table,
+            false);
     assertThat(run.code()).as(run.out()).isNotZero();
     assertThat(run.err()).contains("nothing was stored");
     return run.err();
@@ -63,10 +67,18 @@ class LaterFilesIT extends CommandsOnNode {
 
   @Test
   void aCorrectedPositionFollowsItsColumnInEveryLaterFile() {
-    put("set", "--zone UTC --column $2=own --column $3=air_temperature[Cel]", day(TWO, 1, LaterFilesIT::twoTemperatures));
+    put(
+        "set",
+        "--zone UTC --column $2=own --column $3=air_temperature[Cel]",
+        day(TWO, 1, LaterFilesIT::twoTemperatures));
     ok("sensors set --network set --station X $2=soil_temperature[Cel]@-0.1");
     for (int day = 2; day <= 3; day++) {
-      put("set", "", day("time,Batt (V),Temp (C),Temp (C),RH (%)", day, hour -> "12.6," + twoTemperatures(hour)));
+      put(
+          "set",
+          "",
+          day(
+              "time,Batt (V),Temp (C),Temp (C),RH (%)",
+              day, hour -> "12.6," + twoTemperatures(hour)));
     }
 
     assertThat(values("--network set --var soil_temperature"))
@@ -99,19 +111,23 @@ class LaterFilesIT extends CommandsOnNode {
     String network = "ask" + heading.length();
     String table = day(heading, 1, LaterFilesIT::twoTemperatures);
 
-    assertThat(heldBack(network, "--zone UTC --accept", table)).contains("$2 and $3 have the same heading");
+    assertThat(heldBack(network, "--zone UTC --accept", table))
+        .contains("$2 and $3 have the same heading");
     put(network, SOIL, table);
 
-    assertThat(values("--network " + network)).contains("2024-07-01T15:00 air_temperature[Cel]=29.0");
+    assertThat(values("--network " + network))
+        .contains("2024-07-01T15:00 air_temperature[Cel]=29.0");
   }
 
   private static String hobo(int serial, int day) {
     return IntStream.range(0, 24)
-        .mapToObj(hour -> "%d,07/%d/24 %02d:00:00,%s\n".formatted(hour + 1, day, hour, number(air(hour))))
+        .mapToObj(
+            hour -> "%d,07/%d/24 %02d:00:00,%s\n".formatted(hour + 1, day, hour, number(air(hour))))
         .collect(
             Collectors.joining(
                 "",
-                "\"Plot Title: 1\"\n\"#\",\"Date Time, GMT+00:00\",\"H08 Temp., °C (LGR S/N: %d)\"\n".formatted(serial),
+                "\"Plot Title: 1\"\n\"#\",\"Date Time, GMT+00:00\",\"H08 Temp., °C (LGR S/N: %d)\"\n"
+                    .formatted(serial),
                 ""));
   }
 
@@ -132,7 +148,12 @@ class LaterFilesIT extends CommandsOnNode {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--units english", "--column Temp=air_temperature[degF]", "--column Temp=air_temperature[degF] --remember"})
+  @ValueSource(
+      strings = {
+        "--units english",
+        "--column Temp=air_temperature[degF]",
+        "--column Temp=air_temperature[degF] --remember"
+      })
   void aLoggerThatChangesItsUnitIsHeldBack(String answer) {
     String network = "switch" + answer.length();
     put(network, "--zone UTC " + answer, day("time,Temp", 1, hour -> number(air(hour) * 1.8 + 32)));
@@ -142,18 +163,30 @@ class LaterFilesIT extends CommandsOnNode {
     assertThat(heldBack(network, "--accept", celsius)).contains("continues only in °C");
     put(network, "--column Temp=air_temperature[Cel]", celsius);
 
-    assertThat(values("--network " + network)).contains("2024-07-02T15:00 air_temperature[Cel]=29.0");
+    assertThat(values("--network " + network))
+        .contains("2024-07-02T15:00 air_temperature[Cel]=29.0");
   }
 
   @Test
   void winterASpikeAndAStatedUnitPassTheJoin() {
-    put("winter", "--zone UTC --units english", day("time,Temp", 1, hour -> number(air(hour) * 1.8 + 32)));
-    put("winter", "", day("time,Temp", 2, hour -> hour == 0 ? "17.1" : number(air(hour) * 1.8 + 32)));
+    put(
+        "winter",
+        "--zone UTC --units english",
+        day("time,Temp", 1, hour -> number(air(hour) * 1.8 + 32)));
+    put(
+        "winter",
+        "",
+        day("time,Temp", 2, hour -> hour == 0 ? "17.1" : number(air(hour) * 1.8 + 32)));
     put("winter", "", day("time,Temp", 20, hour -> number(air(hour))));
     put("winter", "", day("time,Temp", 21, hour -> number(air(hour) - 15)));
-    put("winter", "--column Temp=air_temperature[degF]", day("time,Temp", 3, hour -> number(air(hour))));
+    put(
+        "winter",
+        "--column Temp=air_temperature[degF]",
+        day("time,Temp", 3, hour -> number(air(hour))));
 
-    assertThat(values("--network winter")).hasSize(5 * 24).allMatch(value -> value.contains("TMPF"));
+    assertThat(values("--network winter"))
+        .hasSize(5 * 24)
+        .allMatch(value -> value.contains("TMPF"));
   }
 
   @Test
@@ -166,7 +199,10 @@ class LaterFilesIT extends CommandsOnNode {
             heldBack(
                 "rain",
                 "",
-                day("time,Rain", 3, hour -> hour == 12 ? "5.2" : hour == 13 ? "24.6" : hour == 15 ? "12.8" : "0")))
+                day(
+                    "time,Rain",
+                    3,
+                    hour -> hour == 12 ? "5.2" : hour == 13 ? "24.6" : hour == 15 ? "12.8" : "0")))
         .contains("625 mm in one row");
     assertThat(values("--network rain")).hasSize(48);
   }
@@ -175,7 +211,9 @@ class LaterFilesIT extends CommandsOnNode {
     var table = new StringBuilder("station,time,Temp\n");
     for (int station = first; station <= last; station++) {
       for (int row = 0; row < rows; row++) {
-        table.append("P%d,%s,%d\n".formatted(station, LocalDateTime.parse(start).plusHours(row), 20 + row % 5));
+        table.append(
+            "P%d,%s,%d\n"
+                .formatted(station, LocalDateTime.parse(start).plusHours(row), 20 + row % 5));
       }
     }
     return table.toString();
@@ -186,7 +224,9 @@ class LaterFilesIT extends CommandsOnNode {
   void everyStationOfAFileKeepsItsAnswers(int count) {
     String network = "many" + count;
     String put = "put - --network " + network;
-    ok(put + " --units english --zone -05:00", stations(1, count, 2_400 / count, "2023-01-01T00:00"));
+    ok(
+        put + " --units english --zone -05:00",
+        stations(1, count, 2_400 / count, "2023-01-01T00:00"));
     ok(put, stations(count, count + 1, 2, "2024-01-01T00:00"));
     ok(put, stations(count + 1, count + 1, 2, "2024-02-01T00:00"));
 
@@ -205,7 +245,8 @@ class LaterFilesIT extends CommandsOnNode {
     ok(put, stations(1, 1, 2, "2024-01-01T00:00"));
 
     assertThat(values("--network own --station P20")).contains("2024-01-01T05:00 TMPF=20");
-    assertThat(values("--network own --station P1")).contains("2024-01-01T00:00 air_temperature[Cel]=20");
+    assertThat(values("--network own --station P1"))
+        .contains("2024-01-01T00:00 air_temperature[Cel]=20");
   }
 
   private static String midnightLast(int first, int last) {
@@ -243,7 +284,12 @@ class LaterFilesIT extends CommandsOnNode {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Date,Time,Rain (mm)|2024-07-%d,24:00", "Date,Hour,Rain (mm)|7/%d/2024,24", "time,Rain (mm)|2024-07-%dT24:00:00"})
+  @ValueSource(
+      strings = {
+        "Date,Time,Rain (mm)|2024-07-%d,24:00",
+        "Date,Hour,Rain (mm)|7/%d/2024,24",
+        "time,Rain (mm)|2024-07-%dT24:00:00"
+      })
   void aDailyRowOfHour24StaysOnItsDate(String form) {
     String network = "daily" + form.length();
     String[] parts = form.split("\\|", -1);
@@ -274,7 +320,12 @@ class LaterFilesIT extends CommandsOnNode {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"YEAR,MONTH,DAY,MINUTE|2023,10,14", "Date,Minute|2023-10-14", "Year,DOY,Minute|2023,287"})
+  @ValueSource(
+      strings = {
+        "YEAR,MONTH,DAY,MINUTE|2023,10,14",
+        "Date,Minute|2023-10-14",
+        "Year,DOY,Minute|2023,287"
+      })
   void minutesOfTheDayAreNoClock(String form) {
     String network = "minutes" + form.length();
     String[] parts = form.split("\\|", -1);
@@ -287,7 +338,9 @@ class LaterFilesIT extends CommandsOnNode {
 
     assertThat(values("--network " + network))
         .hasSize(48)
-        .contains("2023-10-14T02:00 air_temperature[Cel]=8.04", "2023-10-14T23:30 air_temperature[Cel]=8.47");
+        .contains(
+            "2023-10-14T02:00 air_temperature[Cel]=8.04",
+            "2023-10-14T23:30 air_temperature[Cel]=8.47");
   }
 
   @Test
@@ -297,21 +350,35 @@ class LaterFilesIT extends CommandsOnNode {
     assertThat(heldBack("hours", "--zone UTC", table)).contains("--time-format M/d/yyyy");
     put("hours", "--zone UTC --time-format M/d/yyyy", table);
 
-    assertThat(values("--network hours")).hasSize(3).contains("2024-05-01T13:00 air_temperature[Cel]=25.0");
+    assertThat(values("--network hours"))
+        .hasSize(3)
+        .contains("2024-05-01T13:00 air_temperature[Cel]=25.0");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"time,Temp\n,Air\n,°F|", "# In degrees Fahrenheit.\ntime,Temp|", "time,Temp,units|,imperial"})
+  @ValueSource(
+      strings = {
+        "time,Temp\n,Air\n,°F|",
+        "# In degrees Fahrenheit.\ntime,Temp|",
+        "time,Temp,units|,imperial"
+      })
   void textThatNamesAnotherUnitWithholdsTheProposal(String form) {
     String[] parts = form.split("\\|", -1);
 
-    assertThat(heldBack("text", "--zone UTC --accept", day(parts[0], 1, hour -> number(air(hour)) + parts[1])))
+    assertThat(
+            heldBack(
+                "text",
+                "--zone UTC --accept",
+                day(parts[0], 1, hour -> number(air(hour)) + parts[1])))
         .contains("but the file says");
   }
 
   @Test
   void textThatNamesTheProposedUnitOrNoneLeavesIt() {
-    put("agree", "--zone UTC --accept", day("# Celsius, not Fahrenheit; in a 2 m screen\ntime,Temp", 1, hour -> number(air(hour))));
+    put(
+        "agree",
+        "--zone UTC --accept",
+        day("# Celsius, not Fahrenheit; in a 2 m screen\ntime,Temp", 1, hour -> number(air(hour))));
 
     assertThat(values("--network agree")).contains("2024-07-01T15:00 air_temperature[Cel]=29.0");
   }
@@ -319,7 +386,9 @@ class LaterFilesIT extends CommandsOnNode {
   @Test
   void theOptionColumnNamesTimesAndStations() {
     String table = "Time,Sampled,Where,Temp (C)\n2024-07-0%1$d 00:07,2024-07-0%1$d 00:00,A,17.1\n";
-    ok("put - --network roles --zone UTC --column Sampled=time --column Where=station", table.formatted(1));
+    ok(
+        "put - --network roles --zone UTC --column Sampled=time --column Where=station",
+        table.formatted(1));
     ok("put - --network roles", table.formatted(2));
     put(
         "parts",
@@ -327,8 +396,11 @@ class LaterFilesIT extends CommandsOnNode {
         "a,b,c,d,Temp (C)\n3,7,2024,5,17.1\n");
 
     assertThat(values("--network roles --station A --var air_temperature"))
-        .containsExactly("2024-07-01T00:00 air_temperature[Cel]=17.1", "2024-07-02T00:00 air_temperature[Cel]=17.1");
-    assertThat(values("--network parts")).containsExactly("2024-07-03T05:00 air_temperature[Cel]=17.1");
+        .containsExactly(
+            "2024-07-01T00:00 air_temperature[Cel]=17.1",
+            "2024-07-02T00:00 air_temperature[Cel]=17.1");
+    assertThat(values("--network parts"))
+        .containsExactly("2024-07-03T05:00 air_temperature[Cel]=17.1");
   }
 
   @Test
@@ -341,7 +413,9 @@ class LaterFilesIT extends CommandsOnNode {
     ok(put + " --zone UTC --column *=air_temperature[Cel]", day("Date,North,South", 1, cells));
     ok(put, day("Date,North,South", 2, cells));
 
-    assertThat(values("--network wide --station North")).hasSize(48).contains("2024-07-02T15:00 air_temperature[Cel]=29.0");
+    assertThat(values("--network wide --station North"))
+        .hasSize(48)
+        .contains("2024-07-02T15:00 air_temperature[Cel]=29.0");
   }
 
   @Test
@@ -355,7 +429,11 @@ class LaterFilesIT extends CommandsOnNode {
 
   @Test
   void aGivenUnitIsNotSaidToBeMissing() {
-    assertThat(heldBack("baro", "--zone UTC --column Pressure=inHg", day("time,Pressure", 1, hour -> "29." + (70 + hour))))
+    assertThat(
+            heldBack(
+                "baro",
+                "--zone UTC --column Pressure=inHg",
+                day("time,Pressure", 1, hour -> "29." + (70 + hour))))
         .contains("no reduction to sea level")
         .doesNotContain("has no unit");
   }

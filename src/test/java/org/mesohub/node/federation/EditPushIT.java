@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mesohub.node.NodeFixture.eventually;
 import static org.mesohub.node.federation.FederationIT.put;
 
-import org.mesohub.proto.v1.PassedPolicies;
-import org.mesohub.support.rpc.ServiceTable;
-import org.mesohub.proto.v1.DigestsRequest;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.vertx.core.Vertx;
@@ -29,11 +26,14 @@ import org.mesohub.node.NodeFixture;
 import org.mesohub.node.StationCalls;
 import org.mesohub.proto.v1.About;
 import org.mesohub.proto.v1.DigestUpdate;
+import org.mesohub.proto.v1.DigestsRequest;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.GivenNetworks;
+import org.mesohub.proto.v1.PassedPolicies;
 import org.mesohub.proto.v1.PassedRows;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.TakenRows;
+import org.mesohub.support.rpc.ServiceTable;
 
 /** Pushes of records and rules to receivers that do not take them all. */
 class EditPushIT {
@@ -67,7 +67,8 @@ class EditPushIT {
             .setAbout(About.newBuilder().setIdentity(ByteString.copyFromUtf8("old")))
             .setLate(true);
     server.callHandler(
-        ServiceTable.served(FederationServiceGrpcClient.Digests, DigestsRequest.getDefaultInstance()),
+        ServiceTable.served(
+            FederationServiceGrpcClient.Digests, DigestsRequest.getDefaultInstance()),
         call -> {
           long heartbeats = vertx.setPeriodic(1, 100, id -> call.response().write(update.build()));
           call.errorHandler(gone -> vertx.cancelTimer(heartbeats));
@@ -77,7 +78,8 @@ class EditPushIT {
         ServiceTable.served(FederationServiceGrpcClient.Take, PassedRows.getDefaultInstance()),
         call -> call.handler(passed -> call.response().end(take(passed))));
     server.callHandler(
-        ServiceTable.served(FederationServiceGrpcClient.Policies, PassedPolicies.getDefaultInstance()),
+        ServiceTable.served(
+            FederationServiceGrpcClient.Policies, PassedPolicies.getDefaultInstance()),
         call -> call.handler(policies -> call.response().end(GivenNetworks.getDefaultInstance())));
     return vertx
         .createHttpServer()

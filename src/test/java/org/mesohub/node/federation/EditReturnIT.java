@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mesohub.node.NodeFixture.eventually;
 
-import org.mesohub.support.rpc.ServiceTable;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.GrpcServer;
 import java.io.IOException;
@@ -35,6 +34,7 @@ import org.mesohub.proto.v1.PassStatus;
 import org.mesohub.proto.v1.PassedRows;
 import org.mesohub.proto.v1.PeersRequest;
 import org.mesohub.proto.v1.ReturnEditsRequest;
+import org.mesohub.support.rpc.ServiceTable;
 
 /** A restored cluster takes the edits that it made after its backup back from a peer's copy. */
 class EditReturnIT {
@@ -152,7 +152,8 @@ class EditReturnIT {
     try {
       GrpcServer server = GrpcServer.server(vertx);
       server.callHandler(
-          ServiceTable.served(FederationServiceGrpcClient.ReturnEdits, ReturnEditsRequest.getDefaultInstance()),
+          ServiceTable.served(
+              FederationServiceGrpcClient.ReturnEdits, ReturnEditsRequest.getDefaultInstance()),
           call -> call.response().end(PeerEditCodec.messages("b", offered, Sharing.OPEN).get(0)));
       int port =
           vertx

@@ -10,7 +10,6 @@ import static org.mesohub.node.federation.FederationIT.rows;
 import static org.mesohub.node.federation.FederationIT.states;
 import static org.mesohub.node.federation.FederationIT.status;
 
-import org.mesohub.support.rpc.ServiceTable;
 import com.google.protobuf.UnknownFieldSet;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.GrpcServer;
@@ -37,6 +36,7 @@ import org.mesohub.proto.v1.QueryHeader;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.RelayedQuery;
 import org.mesohub.proto.v1.Scope;
+import org.mesohub.support.rpc.ServiceTable;
 
 /**
  * A cluster of the next release, played by a script: it speaks this release's protocol and the
@@ -61,7 +61,8 @@ class LaterPeerIT {
     List<Integer> ports = FreePorts.some(2);
     GrpcServer later = GrpcServer.server(vertx);
     later.callHandler(
-        ServiceTable.served(FederationServiceGrpcClient.Digests, DigestsRequest.getDefaultInstance()),
+        ServiceTable.served(
+            FederationServiceGrpcClient.Digests, DigestsRequest.getDefaultInstance()),
         call ->
             call.handler(ask -> {
               long signs =

@@ -6,7 +6,6 @@ import static org.mesohub.node.federation.FederationIT.put;
 import static org.mesohub.node.federation.FederationIT.query;
 import static org.mesohub.node.federation.FederationIT.status;
 
-import org.mesohub.support.rpc.ServiceTable;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -52,6 +51,7 @@ import org.mesohub.proto.contract.Request;
 import org.mesohub.proto.contract.Response;
 import org.mesohub.proto.contract.StatusCode;
 import org.mesohub.proto.v1.Scope;
+import org.mesohub.support.rpc.ServiceTable;
 
 /** What clusters and clients of 2018 get of a cluster that has peers. */
 class ContractFederationIT {
@@ -248,7 +248,8 @@ class ContractFederationIT {
     Promise<Runnable> asked = Promise.promise();
     GrpcServer slow = GrpcServer.server(vertx);
     slow.callHandler(
-        ServiceTable.served(CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()),
+        ServiceTable.served(
+            CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()),
         call -> call.handler(request -> asked.tryComplete(() -> call.response().end())));
     int port =
         NodeFixture.await(vertx.createHttpServer().requestHandler(slow).listen(0, "127.0.0.1"))
@@ -331,7 +332,8 @@ class ContractFederationIT {
     GrpcClient client = GrpcClient.client(vertx);
     GrpcServer mirror = GrpcServer.server(vertx);
     mirror.callHandler(
-        ServiceTable.served(CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()),
+        ServiceTable.served(
+            CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()),
         call ->
             call.handler(request -> {
               asked.incrementAndGet();
@@ -377,7 +379,8 @@ class ContractFederationIT {
     Promise<Void> answers = Promise.promise();
     GrpcServer old = GrpcServer.server(vertx);
     old.callHandler(
-        ServiceTable.served(CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()),
+        ServiceTable.served(
+            CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()),
         call ->
             call.handler(request -> {
               asked.tryComplete();

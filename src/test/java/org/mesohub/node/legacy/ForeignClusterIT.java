@@ -8,8 +8,6 @@ import static org.mesohub.node.federation.FederationIT.rows;
 import static org.mesohub.node.federation.FederationIT.states;
 import static org.mesohub.node.federation.FederationIT.status;
 
-import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
-import org.mesohub.support.rpc.ServiceTable;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.GrpcServer;
@@ -35,6 +33,7 @@ import org.mesohub.api.config.NodeConfig;
 import org.mesohub.api.config.NodeConfig.Peer.Dial;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
+import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
 import org.mesohub.proto.contract.DatFragment;
 import org.mesohub.proto.contract.QueryParams;
 import org.mesohub.proto.contract.Request;
@@ -44,6 +43,7 @@ import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Scope;
+import org.mesohub.support.rpc.ServiceTable;
 
 /** A cluster of other make, played by a script in each of the dialects that were seen. */
 @Tag("long")
@@ -79,7 +79,8 @@ class ForeignClusterIT {
     List<Integer> ports = FreePorts.some(2);
     GrpcServer foreign = GrpcServer.server(vertx);
     foreign.callHandler(
-        ServiceTable.served(CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()),
+        ServiceTable.served(
+            CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()),
         call ->
             call.handler(request -> {
               requests.add(request);

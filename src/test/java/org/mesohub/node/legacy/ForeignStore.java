@@ -1,7 +1,5 @@
 package org.mesohub.node.legacy;
 
-import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
-import org.mesohub.support.rpc.ServiceTable;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -13,11 +11,13 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
 import org.mesohub.proto.contract.DatFragment;
 import org.mesohub.proto.contract.QueryParams;
 import org.mesohub.proto.contract.Request;
 import org.mesohub.proto.contract.Response;
 import org.mesohub.proto.contract.StatusCode;
+import org.mesohub.support.rpc.ServiceTable;
 
 /**
  * A cluster of other make that stores lines of text as they come, twice if they come twice, and
@@ -48,8 +48,14 @@ final class ForeignStore implements AutoCloseable {
     this.vertx = vertx;
     this.port = port;
     this.service = GrpcServer.server(vertx);
-    service.callHandler(ServiceTable.served(CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()), this::get);
-    service.callHandler(ServiceTable.served(CommunicationServiceGrpcClient.putHandler, Request.getDefaultInstance()), this::put);
+    service.callHandler(
+        ServiceTable.served(
+            CommunicationServiceGrpcClient.getHandler, Request.getDefaultInstance()),
+        this::get);
+    service.callHandler(
+        ServiceTable.served(
+            CommunicationServiceGrpcClient.putHandler, Request.getDefaultInstance()),
+        this::put);
     start();
   }
 

@@ -7,8 +7,8 @@ import org.mesohub.format.Question.Choice;
 import org.mesohub.observation.Day;
 
 /**
- * Evidence from the successive times of each station, as the table's clock showed them. The value of
- * a time stands for its form.
+ * Evidence from the successive times of each station, as the table's clock showed them. The value
+ * of a time stands for its form.
  */
 public final class ClockSteps extends Steps {
   private static final int YEAR_DAYS = 366;

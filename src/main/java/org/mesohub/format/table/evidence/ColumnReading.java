@@ -1,11 +1,11 @@
 package org.mesohub.format.table.evidence;
 
-import org.mesohub.observation.notice.Argument;
 import java.math.BigDecimal;
 import org.mesohub.format.Question;
 import org.mesohub.format.Question.Choice;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.notice.Argument;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.PutCode;
 

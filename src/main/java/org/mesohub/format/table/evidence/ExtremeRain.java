@@ -2,7 +2,9 @@ package org.mesohub.format.table.evidence;
 
 import org.jspecify.annotations.Nullable;
 
-/** Finds amounts of rain that are impossible in their unit, and would be ordinary in millimetres. */
+/**
+ * Finds amounts of rain that are impossible in their unit, and would be ordinary in millimetres.
+ */
 final class ExtremeRain {
   /** Amounts above this share of the world record are rare anywhere. */
   private static final double RARE_SHARE = 0.25;

@@ -15,7 +15,8 @@ import org.mesohub.observation.notice.Notice;
  * @param proposes whether the evidence points to the first of the other readings
  * @param instead the column of the first other reading, which is the same one for another scale;
  *     null if stored columns cannot tell the readings apart
- * @param showsChange whether the source has changed, so that an answer for earlier files is outdated
+ * @param showsChange whether the source has changed, so that an answer for earlier files is
+ *     outdated
  */
 public record Finding(
     Notice reason,

@@ -5,14 +5,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.observation.StoredValues.Sample;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.StoredValues.Sample;
 import org.mesohub.observation.UnitSymbols;
 import org.mesohub.observation.Units;
 
 /**
- * Compares the earliest temperatures of a station in a table with those that are stored before them.
- * Both are medians, so that no single value decides.
+ * Compares the earliest temperatures of a station in a table with those that are stored before
+ * them. Both are medians, so that no single value decides.
  */
 public final class Join {
   private static final int VALUES = 3;

@@ -25,7 +25,8 @@ public record ColumnIdentity(String name, int rank, int count) {
 
   /** That of the column at a position such as {@code $2}; empty if it has no heading. */
   public static Optional<ColumnIdentity> at(String position, List<String> headings) {
-    int index = POSITION.matcher(position).matches() ? Integer.parseInt(position.substring(1)) - 1 : -1;
+    int index =
+        POSITION.matcher(position).matches() ? Integer.parseInt(position.substring(1)) - 1 : -1;
     if (index < 0
         || index >= headings.size()
         || headings.get(index).isEmpty()

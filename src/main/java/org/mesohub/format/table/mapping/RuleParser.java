@@ -54,7 +54,8 @@ final class RuleParser {
   private static final Set<String> TABLE_WIDE =
       Set.of("about", "match", "ask", "skip", "only", "members", "skipmembers", "widths");
   private static final Pattern CORRECTION =
-      Pattern.compile("(columns|ignore|clock|midnight):.*|interval:(day|month|none)|stamp:(start|end|date)");
+      Pattern.compile(
+          "(columns|ignore|clock|midnight):.*|interval:(day|month|none)|stamp:(start|end|date)");
   private static final Pattern OF_COLUMN = Pattern.compile("(?i)(trace|zero)\\s++(.+)");
   private static final Pattern FORMER_ZONE = Pattern.compile("(?i)zone before ([0-9]{4})");
   private static final Pattern WIDTHS =

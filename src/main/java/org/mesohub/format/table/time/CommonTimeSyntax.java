@@ -1,7 +1,7 @@
 package org.mesohub.format.table.time;
 
-import org.mesohub.observation.Day;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.Timestamps;
 
 /** Reads the forms of {@link TimeScanner}, with one order for the dates that do not show theirs. */

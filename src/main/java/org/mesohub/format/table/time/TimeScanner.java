@@ -1,12 +1,12 @@
 package org.mesohub.format.table.time;
 
-import org.mesohub.observation.Day;
 import java.nio.charset.StandardCharsets;
 import java.time.Month;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.Timestamps;
 
 /**

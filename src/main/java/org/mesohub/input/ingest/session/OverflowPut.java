@@ -50,7 +50,7 @@ public final class OverflowPut {
   public OverflowPut(Vertx vertx, CatalogueLog catalogue, RejectStore rejects, int pendingMax) {
     this.workers =
         vertx.createSharedWorkerExecutor(
-                "mesohub-overflow", IN_FLIGHT_MAX, BLOCKED_WARNING_MINUTES, TimeUnit.MINUTES);
+            "mesohub-overflow", IN_FLIGHT_MAX, BLOCKED_WARNING_MINUTES, TimeUnit.MINUTES);
     this.pendingMax = pendingMax;
     this.catalogue = catalogue;
     this.rejects = rejects;

@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.session;
 
-import org.mesohub.api.settings.PlacedRecords;
 import java.nio.charset.Charset;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -22,6 +21,7 @@ import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.settings.AnswerLines;
 import org.mesohub.api.settings.CuratedReading;
+import org.mesohub.api.settings.PlacedRecords;
 import org.mesohub.api.settings.RecordedTable;
 import org.mesohub.api.settings.RememberedAnswers;
 import org.mesohub.api.settings.SensorStore;
@@ -85,11 +85,10 @@ public final class PutAnswers {
             (network, headings) -> store.permits(scope, network) ? lines(network, headings) : "")
         .withStored(
             (of, column) -> store.permits(scope, of.network()) && all.stored().test(of, column))
-        .withValues(
-            (of, column, micros) ->
-                store.permits(scope, of.network())
-                    ? all.values().before(of, column, micros)
-                    : List.of())
+        .withValues((of, column, micros) ->
+            store.permits(scope, of.network())
+                ? all.values().before(of, column, micros)
+                : List.of())
         .withRecords(
             new SensorRecords() {
               @Override
@@ -313,7 +312,13 @@ public final class PutAnswers {
           && !networks.isEmpty()
           && store.permits(NetworkScope.of(networks), recall.key().network())) {
         for (Notice notice :
-            new PutRecording(store.records(), options, recall, table, collector.stationsOf(table.table()), collector.answers())
+            new PutRecording(
+                    store.records(),
+                    options,
+                    recall,
+                    table,
+                    collector.stationsOf(table.table()),
+                    collector.answers())
                 .run(outcome, collector.storesMeanings())) {
           findings = findings.with(notice);
         }

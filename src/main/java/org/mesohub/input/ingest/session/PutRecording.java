@@ -1,22 +1,22 @@
 package org.mesohub.input.ingest.session;
 
-import org.mesohub.format.Recall;
-import org.mesohub.api.settings.RecordedTable;
-import java.util.Optional;
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.settings.AnswerLines;
+import org.mesohub.api.settings.RecordedTable;
 import org.mesohub.api.settings.SensorStore;
 import org.mesohub.api.settings.TableRecording;
 import org.mesohub.format.ColumnText;
+import org.mesohub.format.Recall;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.format.SensorRecord.Basis;
 import org.mesohub.format.TableSensors;

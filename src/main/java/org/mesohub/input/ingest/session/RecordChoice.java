@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.session;
 
-import org.mesohub.format.table.mapping.ColumnIdentity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.mesohub.api.settings.RecordedTable;
 import org.mesohub.format.Answers;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.format.SensorRecords;
+import org.mesohub.format.table.mapping.ColumnIdentity;
 import org.mesohub.observation.Column;
 import org.mesohub.proto.v1.RememberedAnswer;
 
@@ -89,7 +89,8 @@ final class RecordChoice {
                 one.basis().decides()
                     && (isListed || one.basis() != SensorRecord.Basis.DETECTED)
                     && (fits.test(one.heading())
-                        || ColumnIdentity.at(one.heading(), table.answer().getHeadingsList()).isPresent()))
+                        || ColumnIdentity.at(one.heading(), table.answer().getHeadingsList())
+                            .isPresent()))
             .toList();
     settings.putAll(table.settings(isListed ? stations : List.of()));
     settings.values().removeIf(fits.negate());

@@ -15,7 +15,9 @@ import org.mesohub.format.table.layout.columns.UnknownColumns;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
 
-/** Finds the columns that their headings do not tell apart. No question about them has a default. */
+/**
+ * Finds the columns that their headings do not tell apart. No question about them has a default.
+ */
 public record EqualHeadings(Table table, ColumnUses uses, MappingOverrides corrections) {
 
   /**
@@ -70,7 +72,9 @@ public record EqualHeadings(Table table, ColumnUses uses, MappingOverrides corre
             .count();
     return different > 1
         && !columns.values().stream().allMatch(corrections.proposals::isStored)
-        && columns.keySet().stream().map(uses::reference).noneMatch(corrections.proposals::asksAbout);
+        && columns.keySet().stream()
+            .map(uses::reference)
+            .noneMatch(corrections.proposals::asksAbout);
   }
 
   /** One of them may be in the soil or indoors, and yet become the station's main sensor. */

@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.plain;
 
-import org.mesohub.format.table.layout.mapped.EqualHeadings;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -32,6 +31,7 @@ import org.mesohub.format.table.layout.columns.ColumnMeanings;
 import org.mesohub.format.table.layout.columns.ColumnUses;
 import org.mesohub.format.table.layout.columns.StatedUnit;
 import org.mesohub.format.table.layout.columns.UnknownColumns;
+import org.mesohub.format.table.layout.mapped.EqualHeadings;
 import org.mesohub.format.table.layout.mapped.FoundTable;
 import org.mesohub.format.table.layout.mapped.MappedPlanner;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
@@ -295,7 +295,9 @@ public final class MappingDraft {
             : "save the lines below as a file, replace each ?, and pass it as --mapping"
                 + (text.contains("[?] = ")
                     ? ", or pass --units or --column"
-                    : asked.stream().anyMatch(one -> !one.column().isEmpty()) ? ", or pass --column" : "");
+                    : asked.stream().anyMatch(one -> !one.column().isEmpty())
+                        ? ", or pass --column"
+                        : "");
     String more =
         unclear.size() > REASONS_SHOWN ? "; and " + (unclear.size() - REASONS_SHOWN) + " more" : "";
     return Stream.concat(reasons.stream(), unclear.stream().limit(REASONS_SHOWN))
@@ -307,7 +309,9 @@ public final class MappingDraft {
     proposeRelated();
     checkRecords();
     if (!found.export.isCertain()) {
-      new EqualHeadings(found.table, uses, corrections).questions(index -> true).forEach(this::leaveOpen);
+      new EqualHeadings(found.table, uses, corrections)
+          .questions(index -> true)
+          .forEach(this::leaveOpen);
     }
     boolean isRecorded = !found.export.isCertain() && !keepsOwnNames;
     if (isRecorded

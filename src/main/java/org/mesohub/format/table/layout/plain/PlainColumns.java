@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.plain;
 
-import org.mesohub.format.table.layout.columns.StatedUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -38,6 +37,7 @@ import org.mesohub.format.table.layout.columns.Meaning.Certainty;
 import org.mesohub.format.table.layout.columns.PlainHeadings;
 import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.columns.SensorNumbers;
+import org.mesohub.format.table.layout.columns.StatedUnit;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.format.table.mapping.Target.Style;
@@ -429,7 +429,10 @@ final class PlainColumns {
     if (guess.lacksUnit() && meaning == null) {
       draft.question(question);
     } else if (guess.lacksUnit()) {
-      draft.refuse(withGivenUnit.contains(reference) ? "'" + heading.text() + "' has an unclear meaning" : question);
+      draft.refuse(
+          withGivenUnit.contains(reference)
+              ? "'" + heading.text() + "' has an unclear meaning"
+              : question);
     }
     Column open = period.removed(meaning == null ? guess.column() : meaning.column());
     if (meaning != null) {

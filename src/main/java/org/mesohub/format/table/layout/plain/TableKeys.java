@@ -148,7 +148,9 @@ final class TableKeys {
   private boolean mayBeWide() {
     List<String> names =
         IntStream.range(0, table.width()).filter(this::isOpen).mapToObj(table::name).toList();
-    return table.hasHeading() && names.size() > 1 && names.stream().noneMatch(TableShape::namesVariable);
+    return table.hasHeading()
+        && names.size() > 1
+        && names.stream().noneMatch(TableShape::namesVariable);
   }
 
   /** Whether neither an option, a line of the mapping nor a heading names the station. */

@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.plain;
 
-import org.mesohub.format.table.layout.columns.StationColumn;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,6 +23,7 @@ import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
 import org.mesohub.format.table.layout.columns.ColumnMeanings;
 import org.mesohub.format.table.layout.columns.Meaning;
 import org.mesohub.format.table.layout.columns.RowPeriod;
+import org.mesohub.format.table.layout.columns.StationColumn;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.layout.mapped.References;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;

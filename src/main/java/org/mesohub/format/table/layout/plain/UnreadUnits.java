@@ -14,8 +14,8 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.Units;
 
 /**
- * The units that a table names in text that the reader cannot place: a title, a further heading row,
- * or a column with the same word in every row. They set no unit, but withhold a proposal.
+ * The units that a table names in text that the reader cannot place: a title, a further heading
+ * row, or a column with the same word in every row. They set no unit, but withhold a proposal.
  */
 final class UnreadUnits {
   private static final Pattern GAPS = Pattern.compile("[\\s,;:=()\\[\\]\"#]+|\\.(?!\\S)");
@@ -28,7 +28,10 @@ final class UnreadUnits {
     this.table = table;
   }
 
-  /** A likely meaning whose unit is inferred; without its default if the text names only other units. */
+  /**
+   * A likely meaning whose unit is inferred; without its default if the text names only other
+   * units.
+   */
   Meaning checked(Meaning meaning) {
     if (meaning.lacksUnit()) {
       return meaning;
@@ -57,9 +60,11 @@ final class UnreadUnits {
   /** Without those of one or two letters, such as "in", which mostly mean something else. */
   private List<String> words() {
     if (words == null) {
-      List<TableRow> below = table.sample().rows().subList(table.firstRow(), table.sample().rows().size());
+      List<TableRow> below =
+          table.sample().rows().subList(table.firstRow(), table.sample().rows().size());
       Stream<String> lines =
-          Stream.concat(table.preamble().stream(), below.stream().takeWhile(row -> !row.hasValues()))
+          Stream.concat(
+                  table.preamble().stream(), below.stream().takeWhile(row -> !row.hasValues()))
               .flatMap(row -> row.cells().stream());
       Stream<String> constants =
           IntStream.range(0, table.width())
