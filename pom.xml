@@ -34,9 +34,8 @@
     <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
     <!-- Most code runs only a few times in a test, and the optimizing compiler would take a third of the CPU.
          Without it the code cache defaults to 48 MB. Each growth of the metaspace costs a full collection.
-         Vert.x passes each TLS key through a key store in memory, whose encryption takes 10,000 rounds by default.
-         MVStore's compaction has an assertion that does not hold: see ExtentMoveTest. -->
-    <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Dkeystore.pkcs12.keyPbeIterationCount=1 -da:org.h2.mvstore.RandomAccessStore -Djava.io.tmpdir=${test.tmpdir} ${test.timeout.option}</test.jvm.options>
+         Vert.x passes each TLS key through a key store in memory, whose encryption takes 10,000 rounds by default. -->
+    <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Dkeystore.pkcs12.keyPbeIterationCount=1 -Djava.io.tmpdir=${test.tmpdir} ${test.timeout.option}</test.jvm.options>
     <!-- Overrides junit-platform.properties. -->
     <test.timeout.option/>
     <test.jvm.heap.max>1g</test.jvm.heap.max>
@@ -56,7 +55,7 @@
     <!-- A newer driver may need a later wire version than the embedded engine has. -->
     <mongodb.driver.version>5.15.0</mongodb.driver.version>
     <mongo.java.server.version>1.47.0</mongo.java.server.version>
-    <h2.version>2.3.232</h2.version>
+    <h2.version>2.6.260</h2.version>
     <netty.version>4.2.22.Final</netty.version>
     <ratis.version>3.3.0</ratis.version>
     <protobuf.version>4.37.1</protobuf.version>

@@ -87,7 +87,7 @@ public final class EmbeddedMongo implements AutoCloseable {
   private final EngineBackend backend;
   private final EngineServer server;
   private final SyncBatcher commits;
-  private final AtomicReference<@Nullable Throwable> background;
+  private final CompletableFuture<Throwable> failure;
   private final EngineFile file;
   private final ReentrantLock compacting = new ReentrantLock();
   private final AtomicReference<@Nullable IdleCompactor> idleCompactor = new AtomicReference<>();
@@ -98,14 +98,14 @@ public final class EmbeddedMongo implements AutoCloseable {
       EngineBackend backend,
       SyncBatcher commits,
       EngineServer server,
-      AtomicReference<@Nullable Throwable> background,
+      CompletableFuture<Throwable> failure,
       EngineFile file) {
     this.folder = folder;
     this.store = store;
     this.backend = backend;
     this.commits = commits;
     this.server = server;
-    this.background = background;
+    this.failure = failure;
     this.file = file;
   }
 
@@ -158,12 +158,12 @@ public final class EmbeddedMongo implements AutoCloseable {
     @Nullable MVStore store = null;
     @Nullable SyncBatcher commits = null;
     try {
-      AtomicReference<@Nullable Throwable> background = new AtomicReference<>();
+      var failure = new CompletableFuture<Throwable>();
       EngineFile file =
           new EngineFile(
               Map.of("cacheSize", CACHE_MB, "autoCompactFillRate", AUTO_COMPACT_PERCENT),
               freeSpace);
-      MVStore opened = openStore(folder, file, overlay, background);
+      MVStore opened = openStore(folder, file, overlay, failure);
       store = opened;
       folder.syncNames();
       EngineBackend backend = new EngineBackend(opened);
@@ -171,36 +171,29 @@ public final class EmbeddedMongo implements AutoCloseable {
       commits = started;
       EngineServer server =
           new EngineServer(
-              port,
-              () ->
-                  new EngineHandler(
-                      backend, started, freeSpace, () -> problem(opened, background.get())));
-      return new EmbeddedMongo(folder, opened, backend, started, server, background, file);
+              port, () -> new EngineHandler(backend, started, freeSpace, () -> problem(opened)));
+      return new EmbeddedMongo(folder, opened, backend, started, server, failure, file);
     } catch (RuntimeException | Error e) {
       if (commits != null) {
         commits.close();
       }
-      if (store != null) {
-        store.closeImmediately();
-      }
-      folder.close();
+      closeFile(store, folder);
       throw e;
     }
   }
 
   private static MVStore openStore(
-      DataFolder folder,
-      EngineFile file,
-      boolean overlay,
-      AtomicReference<@Nullable Throwable> background) {
+      DataFolder folder, EngineFile file, boolean overlay, CompletableFuture<Throwable> failure) {
     try {
       return new MVStore.Builder()
           .adoptFileStore(
               overlay ? file.openOverlay(folder.dataFile()) : file.open(folder.dataFile()))
           .autoCommitBufferSize(UNSAVED_KB)
-          .backgroundExceptionHandler((thread, failure) -> {
-            background.compareAndSet(null, failure);
-            LOG.error("store_background_failed", failure);
+          .backgroundExceptionHandler((_, cause) -> { // every fatal error, from any thread
+            if (!failure.isDone()) {
+              LOG.error("store_background_failed", cause);
+              failure.complete(cause);
+            }
           })
           .open();
     } catch (RuntimeException e) { // damaged bytes cause failures of many kinds
@@ -230,13 +223,12 @@ public final class EmbeddedMongo implements AutoCloseable {
 
   /** Why the store no longer works, in words for the operator; empty while it does. */
   public Optional<String> problem() {
-    return problem(store, background.get());
+    return problem(store);
   }
 
-  private static Optional<String> problem(MVStore store, @Nullable Throwable background) {
-    // A failure of the background thread closes the store as well, a moment later.
+  private static Optional<String> problem(MVStore store) {
+    // A failure in one of the store's own threads leaves it open, but unable to commit.
     @Nullable Throwable failure = store.getPanicException();
-    failure = failure == null ? background : failure;
     if (failure == null && !store.isClosed()) {
       return Optional.empty();
     }
@@ -247,9 +239,12 @@ public final class EmbeddedMongo implements AutoCloseable {
             + " failed.");
   }
 
-  /** Completes when the store has closed itself, with the cause; it has to be opened anew. */
+  /**
+   * Completes when the store has had a fatal error, with the cause; it has to be opened anew. A
+   * dependent must not close it on the completing thread, which may be one of the store's own.
+   */
   public CompletableFuture<Throwable> failure() {
-    return file.failure();
+    return failure;
   }
 
   /** The store itself, so that tests can break it. */
@@ -276,7 +271,7 @@ public final class EmbeddedMongo implements AutoCloseable {
    * the file.
    */
   public void compact(Duration atMost) {
-    AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
+    AtomicReference<@Nullable RuntimeException> error = new AtomicReference<>();
     Thread thread =
         new Thread(
             () -> {
@@ -284,7 +279,7 @@ public final class EmbeddedMongo implements AutoCloseable {
               try {
                 compactSlices(COMPACT_PERCENT, COMPACT_SLICE_BYTES, atMost, file::canShrink);
               } catch (RuntimeException e) {
-                failure.set(e);
+                error.set(e);
               } finally {
                 compacting.unlock();
               }
@@ -297,7 +292,7 @@ public final class EmbeddedMongo implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    @Nullable RuntimeException thrown = failure.get();
+    @Nullable RuntimeException thrown = error.get();
     if (thrown != null) {
       throw thrown;
     }
@@ -350,7 +345,7 @@ public final class EmbeddedMongo implements AutoCloseable {
       long bytes = fileBytes();
       int livePercent = 0;
       int idle = 0;
-      while (idle < idleSlicesMax() && !store.isClosed() && mayContinue.getAsBoolean()) {
+      while (idle < idleSlicesMax() && problem().isEmpty() && mayContinue.getAsBoolean()) {
         outliveVersions(marks);
         if (livePercent() >= percent) {
           return;
@@ -418,10 +413,19 @@ public final class EmbeddedMongo implements AutoCloseable {
     server.close();
     commits.close();
     try {
-      if (!store.isClosed()) {
+      if (problem().isEmpty()) {
         store.commit();
       }
-      store.closeImmediately();
+    } finally {
+      closeFile(store, folder);
+    }
+  }
+
+  private static void closeFile(@Nullable MVStore store, DataFolder folder) {
+    try {
+      if (store != null) {
+        store.closeImmediately();
+      }
     } finally {
       folder.close();
     }

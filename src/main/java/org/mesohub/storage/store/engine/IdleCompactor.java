@@ -47,7 +47,7 @@ public final class IdleCompactor implements AutoCloseable {
 
   private void run() {
     try {
-      while (!closing.await(periodNanos, TimeUnit.NANOSECONDS) && !file.failure().isDone()) {
+      while (!closing.await(periodNanos, TimeUnit.NANOSECONDS) && !file.hasFailed()) {
         compactIfDue();
       }
     } catch (InterruptedException e) {

@@ -23,9 +23,6 @@ public final class SyncBatcher implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SyncBatcher.class);
   private static final Consumer<@Nullable Throwable> WAKE_UP = failure -> {};
 
-  /** An operation on the file, which waits for those before it. */
-  private static final Runnable NOTHING = () -> {};
-
   private final MVStore store;
   private final BlockingQueue<Consumer<@Nullable Throwable>> waiting = new LinkedBlockingQueue<>();
   private final AtomicInteger writes = new AtomicInteger();
@@ -91,8 +88,7 @@ public final class SyncBatcher implements AutoCloseable {
     try {
       store.commit();
       if (isOpen()) {
-        // What the store's own thread has begun to write is not unsaved to it any more.
-        store.executeFilestoreOperation(NOTHING);
+        // Unlike the commit, this waits for what the store's own threads have begun to write.
         store.sync();
         rounds++;
       }

@@ -19,9 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.Seeds;
 
 /**
- * MVStore asserts that it never moves an extent into a hole that spans the former end of the file,
- * but its allocator does so. The tests disable that class's assertions, as production does. This
- * test shows that a crash after such a move loses nothing.
+ * Compaction can move an extent into a hole that spans the former end of the file, where recovery
+ * looks for the last extent. This test shows that a crash after such a move loses nothing.
  */
 class ExtentMoveTest {
   @TempDir Path folder;
@@ -83,7 +82,11 @@ class ExtentMoveTest {
     List<byte[]> compact(MVStore store, Random random) {
       images.clear();
       store.executeFilestoreOperation(this::dropUnusedChunks);
-      formerEnd = getAfterLastBlock_();
+      formerEnd =
+          getChunks().values().stream()
+              .mapToLong(extent -> extent.block + extent.len)
+              .max()
+              .orElseThrow();
       movesTail = random.nextBoolean();
       compactMoveChunks(100, 1L << (13 + random.nextInt(6)), store);
       formerEnd = -1;
