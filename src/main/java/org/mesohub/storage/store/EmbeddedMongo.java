@@ -20,6 +20,7 @@ import org.mesohub.storage.store.engine.EngineBackend;
 import org.mesohub.storage.store.engine.EngineFile;
 import org.mesohub.storage.store.engine.EngineHandler;
 import org.mesohub.storage.store.engine.EngineServer;
+import org.mesohub.storage.store.engine.Housekeeper;
 import org.mesohub.storage.store.engine.IdleCompactor;
 import org.mesohub.storage.store.engine.SyncBatcher;
 import org.mesohub.storage.store.mongo.EngineChunks;
@@ -45,7 +46,7 @@ public final class EmbeddedMongo implements AutoCloseable {
   /** Changes kept in memory before writers wait for a commit. */
   private static final int UNSAVED_KB = 16 << 10;
 
-  /** The store compacts itself in the background when less of the file than this is live. */
+  /** Housekeeping compacts the file when less of the file than this is live. */
   private static final int AUTO_COMPACT_PERCENT = 70;
 
   /** Compaction on demand goes on while less of the file than this is live. */
@@ -87,7 +88,7 @@ public final class EmbeddedMongo implements AutoCloseable {
   private final EngineBackend backend;
   private final EngineServer server;
   private final SyncBatcher commits;
-  private final CompletableFuture<Throwable> failure;
+  private final Housekeeper housekeeper;
   private final EngineFile file;
   private final ReentrantLock compacting = new ReentrantLock();
   private final AtomicReference<@Nullable IdleCompactor> idleCompactor = new AtomicReference<>();
@@ -98,15 +99,14 @@ public final class EmbeddedMongo implements AutoCloseable {
       EngineBackend backend,
       SyncBatcher commits,
       EngineServer server,
-      CompletableFuture<Throwable> failure,
       EngineFile file) {
     this.folder = folder;
     this.store = store;
     this.backend = backend;
     this.commits = commits;
     this.server = server;
-    this.failure = failure;
     this.file = file;
+    this.housekeeper = new Housekeeper(store, file);
   }
 
   /**
@@ -158,12 +158,11 @@ public final class EmbeddedMongo implements AutoCloseable {
     @Nullable MVStore store = null;
     @Nullable SyncBatcher commits = null;
     try {
-      var failure = new CompletableFuture<Throwable>();
       EngineFile file =
           new EngineFile(
               Map.of("cacheSize", CACHE_MB, "autoCompactFillRate", AUTO_COMPACT_PERCENT),
               freeSpace);
-      MVStore opened = openStore(folder, file, overlay, failure);
+      MVStore opened = openStore(folder, file, overlay);
       store = opened;
       folder.syncNames();
       EngineBackend backend = new EngineBackend(opened);
@@ -172,7 +171,10 @@ public final class EmbeddedMongo implements AutoCloseable {
       EngineServer server =
           new EngineServer(
               port, () -> new EngineHandler(backend, started, freeSpace, () -> problem(opened)));
-      return new EmbeddedMongo(folder, opened, backend, started, server, failure, file);
+      file.failure().thenAccept(cause -> LOG.error("store_failed", cause));
+      var engine = new EmbeddedMongo(folder, opened, backend, started, server, file);
+      engine.housekeeper.start();
+      return engine;
     } catch (RuntimeException | Error e) {
       if (commits != null) {
         commits.close();
@@ -182,19 +184,13 @@ public final class EmbeddedMongo implements AutoCloseable {
     }
   }
 
-  private static MVStore openStore(
-      DataFolder folder, EngineFile file, boolean overlay, CompletableFuture<Throwable> failure) {
+  private static MVStore openStore(DataFolder folder, EngineFile file, boolean overlay) {
     try {
       return new MVStore.Builder()
           .adoptFileStore(
               overlay ? file.openOverlay(folder.dataFile()) : file.open(folder.dataFile()))
           .autoCommitBufferSize(UNSAVED_KB)
-          .backgroundExceptionHandler((_, cause) -> { // every fatal error, from any thread
-            if (!failure.isDone()) {
-              LOG.error("store_background_failed", cause);
-              failure.complete(cause);
-            }
-          })
+          .autoCommitDisabled() // no threads of its own: see Housekeeper
           .open();
     } catch (RuntimeException e) { // damaged bytes cause failures of many kinds
       file.close();
@@ -227,7 +223,6 @@ public final class EmbeddedMongo implements AutoCloseable {
   }
 
   private static Optional<String> problem(MVStore store) {
-    // A failure in one of the store's own threads leaves it open, but unable to commit.
     @Nullable Throwable failure = store.getPanicException();
     if (failure == null && !store.isClosed()) {
       return Optional.empty();
@@ -239,12 +234,9 @@ public final class EmbeddedMongo implements AutoCloseable {
             + " failed.");
   }
 
-  /**
-   * Completes when the store has had a fatal error, with the cause; it has to be opened anew. A
-   * dependent must not close it on the completing thread, which may be one of the store's own.
-   */
+  /** Completes when the store has closed itself, with the cause; it has to be opened anew. */
   public CompletableFuture<Throwable> failure() {
-    return failure;
+    return file.failure();
   }
 
   /** The store itself, so that tests can break it. */
@@ -271,7 +263,7 @@ public final class EmbeddedMongo implements AutoCloseable {
    * the file.
    */
   public void compact(Duration atMost) {
-    AtomicReference<@Nullable RuntimeException> error = new AtomicReference<>();
+    AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
     Thread thread =
         new Thread(
             () -> {
@@ -279,7 +271,7 @@ public final class EmbeddedMongo implements AutoCloseable {
               try {
                 compactSlices(COMPACT_PERCENT, COMPACT_SLICE_BYTES, atMost, file::canShrink);
               } catch (RuntimeException e) {
-                error.set(e);
+                failure.set(e);
               } finally {
                 compacting.unlock();
               }
@@ -292,7 +284,7 @@ public final class EmbeddedMongo implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    @Nullable RuntimeException thrown = error.get();
+    @Nullable RuntimeException thrown = failure.get();
     if (thrown != null) {
       throw thrown;
     }
@@ -345,7 +337,7 @@ public final class EmbeddedMongo implements AutoCloseable {
       long bytes = fileBytes();
       int livePercent = 0;
       int idle = 0;
-      while (idle < idleSlicesMax() && problem().isEmpty() && mayContinue.getAsBoolean()) {
+      while (idle < idleSlicesMax() && !store.isClosed() && mayContinue.getAsBoolean()) {
         outliveVersions(marks);
         if (livePercent() >= percent) {
           return;
@@ -410,10 +402,11 @@ public final class EmbeddedMongo implements AutoCloseable {
     if (compactor != null) {
       compactor.close();
     }
+    housekeeper.close();
     server.close();
     commits.close();
     try {
-      if (problem().isEmpty()) {
+      if (!store.isClosed()) {
         store.commit();
       }
     } finally {

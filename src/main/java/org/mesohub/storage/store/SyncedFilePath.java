@@ -11,7 +11,7 @@ import org.mesohub.Internal;
  *
  * <p>The store reuses space that its last commit gave up. Were that commit only in the page cache,
  * power loss could keep the reuse and lose the commit. Synced writes keep the order, for the
- * commits of the store's background thread too, and cost less than a sync after each commit. Public
+ * commits that the store makes by itself too, and cost less than a sync after each commit. Public
  * because the store makes instances by reflection.
  */
 public final class SyncedFilePath extends FilePathWrapper {

@@ -13,10 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.MVStoreException;
@@ -123,30 +120,6 @@ class EmbeddedMongoIT {
         assertThat(failure).hasMessageContaining("closed");
       }
       assertThat(mongo.failure()).as("told to who can open it anew").isCompletedWithValue(cause);
-    }
-  }
-
-  @Test
-  void aFailureInTheStoresOwnThreadIsReportedAlthoughNobodyWrites() throws Exception {
-    var cause = new IllegalStateException("in a test");
-    var fails = new AtomicBoolean();
-    List<Blob> blobs = blobs(1, 100);
-    LongSupplier freeSpace =
-        () -> {
-          if (fails.get()) { // in the next housekeeping pass
-            throw cause;
-          }
-          return Long.MAX_VALUE;
-        };
-    try (EmbeddedMongo mongo = EmbeddedMongo.open(folder, 0, freeSpace)) {
-      await(deploy(mongo).put(blobs));
-      fails.set(true);
-
-      assertThat(mongo.failure().get(1, TimeUnit.MINUTES)).cause().isSameAs(cause);
-      assertThat(mongo.problem()).isPresent();
-    }
-    try (EmbeddedMongo mongo = EmbeddedMongo.open(folder, 0)) {
-      assertThat(await(deploy(mongo).get(blobs.get(0).id()))).isEqualTo(blobs.get(0).bytes());
     }
   }
 

@@ -2,18 +2,18 @@ package org.mesohub.storage.store.engine;
 
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.h2.mvstore.SingleFileStore;
-import org.h2.mvstore.WriteBuffer;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.storage.store.OverlayFilePath;
 import org.mesohub.storage.store.SyncedFilePath;
 
 /**
- * The MVStore file of the embedded engine. MVStore compacts it in the background, first moving up
- * to 128 MiB to its end; this class allows that only while the disk has the space.
+ * The MVStore file of the embedded engine. MVStore's housekeeping compacts it, first moving up to
+ * 128 MiB to its end; this class allows that only while the disk has the space.
  */
 public final class EngineFile extends SingleFileStore {
   /** What tidying up moves at once, and what the store needs to go on after it. */
@@ -22,16 +22,12 @@ public final class EngineFile extends SingleFileStore {
   /** Less dead space is left for later writes to reuse: closing the holes writes more than this. */
   static final long SLACK_BYTES = 8 << 20;
 
-  /** The initial size of an extent's buffer, which holds a small commit. */
-  private static final int BUFFER_BYTES = 64 << 10;
-
-  private static final long WRITE_POLL_NANOS = 500_000;
+  /** The file counts as idle after at most this many reads and writes between two passes. */
+  private static final int IDLE_OPERATIONS_MAX = 10;
 
   private final LongSupplier diskSpace;
+  private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
   private volatile boolean movesTail;
-
-  /** Whether an extent is being serialized or written. MVStore serializes one at a time. */
-  private volatile boolean isWriting;
 
   /**
    * @param settings of the file, as MVStore names them
@@ -54,9 +50,9 @@ public final class EngineFile extends SingleFileStore {
     return this;
   }
 
-  /** Whether the store has had a fatal error, after which it commits nothing. */
-  public boolean hasFailed() {
-    return getMvStore().getPanicException() != null;
+  /** Completes when the store has closed itself, with what made it do so. */
+  public CompletableFuture<Throwable> failure() {
+    return failure;
   }
 
   /** What its disk has left, bytes. */
@@ -103,6 +99,9 @@ public final class EngineFile extends SingleFileStore {
     if (canTidy() && size() - liveBytes() >= SLACK_BYTES) {
       super.doHousekeeping(store);
     }
+    // Without its own thread, MVStore takes the file for idle while the two counts sum to 0 or
+    // less.
+    readCount.set(-writeCount.get() - IDLE_OPERATIONS_MAX);
   }
 
   /** A damaged page cannot be moved; the failure would close the store. */
@@ -118,28 +117,16 @@ public final class EngineFile extends SingleFileStore {
     }
   }
 
-  /**
-   * Waits until the previous extent is written, and returns a new buffer for the next one. Each
-   * avoids a fault of MVStore's background commits that loses data.
-   *
-   * <p>An extent that is serialized before the previous one has a position records that one without
-   * a position. If the file ends with it, the next opening silently returns to an earlier commit.
-   *
-   * <p>MVStore reads a page that is not yet written from its extent's buffer, and would reuse that
-   * buffer during the read.
-   */
   @Override
-  public WriteBuffer getWriteBuffer() {
-    // A failed serialization never releases its buffer. After a failure nothing is written.
-    while (isWriting && !hasFailed()) {
-      LockSupport.parkNanos(WRITE_POLL_NANOS);
+  public void close() {
+    try {
+      super.close();
+    } finally {
+      @Nullable MVStore store = getMvStore();
+      @Nullable MVStoreException cause = store == null ? null : store.getPanicException();
+      if (cause != null) {
+        failure.complete(cause);
+      }
     }
-    isWriting = true;
-    return new WriteBuffer(BUFFER_BYTES);
-  }
-
-  @Override
-  public void releaseWriteBuffer(WriteBuffer buffer) {
-    isWriting = false;
   }
 }

@@ -47,7 +47,7 @@ public final class IdleCompactor implements AutoCloseable {
 
   private void run() {
     try {
-      while (!closing.await(periodNanos, TimeUnit.NANOSECONDS) && !file.hasFailed()) {
+      while (!closing.await(periodNanos, TimeUnit.NANOSECONDS) && !file.failure().isDone()) {
         compactIfDue();
       }
     } catch (InterruptedException e) {

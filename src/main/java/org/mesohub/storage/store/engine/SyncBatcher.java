@@ -88,7 +88,6 @@ public final class SyncBatcher implements AutoCloseable {
     try {
       store.commit();
       if (isOpen()) {
-        // Unlike the commit, this waits for what the store's own threads have begun to write.
         store.sync();
         rounds++;
       }

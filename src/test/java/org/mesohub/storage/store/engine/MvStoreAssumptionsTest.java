@@ -14,8 +14,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.h2.engine.Constants;
 import org.h2.mvstore.MVStore;
 import org.h2.store.fs.FilePath;
@@ -83,24 +81,6 @@ class MvStoreAssumptionsTest {
   void fiveVersionsAreKept() {
     try (EmbeddedMongo engine = EmbeddedMongo.open(folder, 0)) {
       assertThat(engine.store().getVersionsToKeep()).isEqualTo(5);
-    }
-  }
-
-  @Test
-  void backgroundHousekeepingChecksTheFreeSpace() throws InterruptedException {
-    var checked = new CountDownLatch(1);
-    var file =
-        new EngineFile(
-                Map.of(),
-                () -> {
-                  checked.countDown();
-                  return 0;
-                })
-            .open(folder.resolve("store.mv"));
-
-    try (MVStore store = new MVStore.Builder().adoptFileStore(file).open()) {
-      store.setAutoCommitDelay(10);
-      assertThat(checked.await(1, TimeUnit.MINUTES)).isTrue();
     }
   }
 
