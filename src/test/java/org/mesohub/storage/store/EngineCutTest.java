@@ -7,15 +7,18 @@ import de.bwaldvogel.mongo.bson.Document;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.h2.mvstore.RandomAccessStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.storage.store.engine.EngineFile;
 
 /**
  * A store that is cut in the middle of any of its writes, while it compacts, and then opened and
@@ -42,6 +45,51 @@ class EngineCutTest {
   @Tag("slow")
   void nothing_committed_is_lost_by_any_of_many_cuts() {
     cut(1_000, 600);
+  }
+
+  /** Small extents follow each other in a hole, until one overwrites an earlier one of them. */
+  @Test
+  @Tag("long")
+  void nothing_committed_is_lost_by_a_cut_in_the_place_of_a_recent_extent() {
+    for (int changes = 10; changes < 50; changes++) {
+      Path file = folders.resolve(changes + ".mv");
+      int committed = countUntilCut(CutFilePath.of(file.toString(), changes));
+      try (MVStore store = new MVStore.Builder().fileName(file.toString()).readOnly().open()) {
+        assertThat(store.<Integer, Integer>openMap("count").get(0))
+            .as("cut after %d changes", changes)
+            .isBetween(committed, committed + 1);
+      }
+    }
+  }
+
+  /** Returns the last number that was committed. */
+  private static int countUntilCut(String name) {
+    var file = new EngineFile(Map.of(), () -> Long.MAX_VALUE).open(Path.of(name));
+    MVStore store = new MVStore.Builder().adoptFileStore(file).autoCommitDisabled().open();
+    int committed = -1;
+    try {
+      store.setRetentionTime(0);
+      MVMap<Integer, Integer> count = store.openMap("count");
+      MVMap<Integer, byte[]> hole = store.openMap("hole");
+      store.commit();
+      hole.put(0, new byte[400_000]);
+      store.commit();
+      hole.remove(0);
+      while (true) {
+        // A map of its own keeps an extent alive, so only every tenth dies.
+        if (committed % 10 != 0) {
+          store.openMap("kept" + committed).put(0, 0);
+        }
+        count.put(0, committed + 1);
+        store.commit();
+        committed++;
+      }
+    } catch (MVStoreException expected) {
+      assertThat(CutFilePath.isCut()).as("%s", expected).isTrue();
+      return committed;
+    } finally {
+      store.closeImmediately();
+    }
   }
 
   private void cut(long firstSeed, int count) {

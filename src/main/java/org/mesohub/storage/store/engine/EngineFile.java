@@ -1,11 +1,14 @@
 package org.mesohub.storage.store.engine;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
+import org.h2.mvstore.SFChunk;
 import org.h2.mvstore.SingleFileStore;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.storage.store.OverlayFilePath;
@@ -24,6 +27,9 @@ public final class EngineFile extends SingleFileStore {
 
   /** The file counts as idle after at most this many reads and writes between two passes. */
   private static final int IDLE_OPERATIONS_MAX = 10;
+
+  /** Fewer than the five versions for which MVStore keeps a dead extent. */
+  private static final int HEADER_LAG_VERSIONS = 4;
 
   private final LongSupplier diskSpace;
   private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
@@ -102,6 +108,25 @@ public final class EngineFile extends SingleFileStore {
     // Without its own thread, MVStore takes the file for idle while the two counts sum to 0 or
     // less.
     readCount.set(-writeCount.get() - IDLE_OPERATIONS_MAX);
+  }
+
+  /**
+   * Keeps the file's header within a few versions of the last extent.
+   *
+   * <p>Recovery starts at the extent that the header names, and follows each extent's prediction of
+   * the next one's place. MVStore lets that chain grow to 20 extents, and may overwrite a dead one
+   * of them before it updates the header. A crash at that moment would lose all later commits.
+   */
+  @Override
+  protected void writeFully(@Nullable SFChunk extent, long position, ByteBuffer bytes) {
+    super.writeFully(extent, position, bytes);
+    @Nullable SFChunk previous = lastChunk;
+    if (extent != null
+        && previous != null
+        && extent.version - DataUtils.readHexLong(storeHeader, "version", 0)
+            >= HEADER_LAG_VERSIONS) {
+      previous.next = 0; // after a wrong prediction, MVStore writes the header
+    }
   }
 
   /** A damaged page cannot be moved; the failure would close the store. */
