@@ -20,6 +20,7 @@ import org.mesohub.storage.store.engine.EngineBackend;
 import org.mesohub.storage.store.engine.EngineFile;
 import org.mesohub.storage.store.engine.EngineHandler;
 import org.mesohub.storage.store.engine.EngineServer;
+import org.mesohub.storage.store.engine.Housekeeper;
 import org.mesohub.storage.store.engine.IdleCompactor;
 import org.mesohub.storage.store.engine.SyncBatcher;
 import org.mesohub.storage.store.mongo.EngineChunks;
@@ -45,7 +46,7 @@ public final class EmbeddedMongo implements AutoCloseable {
   /** Changes kept in memory before writers wait for a commit. */
   private static final int UNSAVED_KB = 16 << 10;
 
-  /** The store compacts itself in the background when less of the file than this is live. */
+  /** Housekeeping compacts the file when less of the file than this is live. */
   private static final int AUTO_COMPACT_PERCENT = 70;
 
   /** Compaction on demand goes on while less of the file than this is live. */
@@ -87,7 +88,7 @@ public final class EmbeddedMongo implements AutoCloseable {
   private final EngineBackend backend;
   private final EngineServer server;
   private final SyncBatcher commits;
-  private final AtomicReference<@Nullable Throwable> background;
+  private final Housekeeper housekeeper;
   private final EngineFile file;
   private final ReentrantLock compacting = new ReentrantLock();
   private final AtomicReference<@Nullable IdleCompactor> idleCompactor = new AtomicReference<>();
@@ -98,15 +99,14 @@ public final class EmbeddedMongo implements AutoCloseable {
       EngineBackend backend,
       SyncBatcher commits,
       EngineServer server,
-      AtomicReference<@Nullable Throwable> background,
       EngineFile file) {
     this.folder = folder;
     this.store = store;
     this.backend = backend;
     this.commits = commits;
     this.server = server;
-    this.background = background;
     this.file = file;
+    this.housekeeper = new Housekeeper(store, file);
   }
 
   /**
@@ -158,12 +158,11 @@ public final class EmbeddedMongo implements AutoCloseable {
     @Nullable MVStore store = null;
     @Nullable SyncBatcher commits = null;
     try {
-      AtomicReference<@Nullable Throwable> background = new AtomicReference<>();
       EngineFile file =
           new EngineFile(
               Map.of("cacheSize", CACHE_MB, "autoCompactFillRate", AUTO_COMPACT_PERCENT),
               freeSpace);
-      MVStore opened = openStore(folder, file, overlay, background);
+      MVStore opened = openStore(folder, file, overlay);
       store = opened;
       folder.syncNames();
       EngineBackend backend = new EngineBackend(opened);
@@ -171,37 +170,27 @@ public final class EmbeddedMongo implements AutoCloseable {
       commits = started;
       EngineServer server =
           new EngineServer(
-              port,
-              () ->
-                  new EngineHandler(
-                      backend, started, freeSpace, () -> problem(opened, background.get())));
-      return new EmbeddedMongo(folder, opened, backend, started, server, background, file);
+              port, () -> new EngineHandler(backend, started, freeSpace, () -> problem(opened)));
+      file.failure().thenAccept(cause -> LOG.error("store_failed", cause));
+      var engine = new EmbeddedMongo(folder, opened, backend, started, server, file);
+      engine.housekeeper.start();
+      return engine;
     } catch (RuntimeException | Error e) {
       if (commits != null) {
         commits.close();
       }
-      if (store != null) {
-        store.closeImmediately();
-      }
-      folder.close();
+      closeFile(store, folder);
       throw e;
     }
   }
 
-  private static MVStore openStore(
-      DataFolder folder,
-      EngineFile file,
-      boolean overlay,
-      AtomicReference<@Nullable Throwable> background) {
+  private static MVStore openStore(DataFolder folder, EngineFile file, boolean overlay) {
     try {
       return new MVStore.Builder()
           .adoptFileStore(
               overlay ? file.openOverlay(folder.dataFile()) : file.open(folder.dataFile()))
           .autoCommitBufferSize(UNSAVED_KB)
-          .backgroundExceptionHandler((thread, failure) -> {
-            background.compareAndSet(null, failure);
-            LOG.error("store_background_failed", failure);
-          })
+          .autoCommitDisabled() // no threads of its own: see Housekeeper
           .open();
     } catch (RuntimeException e) { // damaged bytes cause failures of many kinds
       file.close();
@@ -230,13 +219,11 @@ public final class EmbeddedMongo implements AutoCloseable {
 
   /** Why the store no longer works, in words for the operator; empty while it does. */
   public Optional<String> problem() {
-    return problem(store, background.get());
+    return problem(store);
   }
 
-  private static Optional<String> problem(MVStore store, @Nullable Throwable background) {
-    // A failure of the background thread closes the store as well, a moment later.
+  private static Optional<String> problem(MVStore store) {
     @Nullable Throwable failure = store.getPanicException();
-    failure = failure == null ? background : failure;
     if (failure == null && !store.isClosed()) {
       return Optional.empty();
     }
@@ -415,13 +402,23 @@ public final class EmbeddedMongo implements AutoCloseable {
     if (compactor != null) {
       compactor.close();
     }
+    housekeeper.close();
     server.close();
     commits.close();
     try {
       if (!store.isClosed()) {
         store.commit();
       }
-      store.closeImmediately();
+    } finally {
+      closeFile(store, folder);
+    }
+  }
+
+  private static void closeFile(@Nullable MVStore store, DataFolder folder) {
+    try {
+      if (store != null) {
+        store.closeImmediately();
+      }
     } finally {
       folder.close();
     }
