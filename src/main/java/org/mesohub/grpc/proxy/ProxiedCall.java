@@ -288,7 +288,7 @@ final class ProxiedCall {
     request.endHandler(end -> onRequestEnd(opened));
     request.resume();
     if (!sent) {
-      opened.sendHead();
+      opened.writeHead();
     }
   }
 
