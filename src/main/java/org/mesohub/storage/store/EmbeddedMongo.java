@@ -80,7 +80,10 @@ public final class EmbeddedMongo implements AutoCloseable {
   /** Versions that the store keeps by itself. */
   private static final int VERSIONS_KEPT = 5;
 
-  /** Younger parts of the file stay where they are: with every write synced, only to save work. */
+  /**
+   * An extent is not rewritten for this long after its commit, nor overwritten for this long after
+   * its last page died. With every write synced, that only saves work.
+   */
   private static final int RETENTION_MS = 5_000;
 
   private final DataFolder folder;
@@ -164,6 +167,7 @@ public final class EmbeddedMongo implements AutoCloseable {
               freeSpace);
       MVStore opened = openStore(folder, file, overlay);
       store = opened;
+      opened.setRetentionTime(RETENTION_MS);
       folder.syncNames();
       EngineBackend backend = new EngineBackend(opened);
       SyncBatcher started = new SyncBatcher(opened);

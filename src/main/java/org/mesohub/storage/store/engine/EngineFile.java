@@ -105,8 +105,7 @@ public final class EngineFile extends SingleFileStore {
     if (canTidy() && size() - liveBytes() >= SLACK_BYTES) {
       super.doHousekeeping(store);
     }
-    // Without its own thread, MVStore takes the file for idle while the two counts sum to 0 or
-    // less.
+    // Without its own thread, MVStore takes the file for idle until the counts' sum is positive.
     readCount.set(-writeCount.get() - IDLE_OPERATIONS_MAX);
   }
 
