@@ -83,7 +83,7 @@
     <xz.version>1.13</xz.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <aalto.version>1.5.0</aalto.version>
-    <poi.version>6.0.0</poi.version>
+    <poi.version>6.0.1</poi.version>
     <!-- The version of log4j-api that POI uses. -->
     <log4j.version>2.26.1</log4j.version>
     <parquet.version>1.18.2</parquet.version>
@@ -91,7 +91,7 @@
     <micrometer.version>1.18.1</micrometer.version>
     <logback.version>1.6.10</logback.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <jspecify.version>1.0.1</jspecify.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <commonmark.version>0.33.0</commonmark.version>
