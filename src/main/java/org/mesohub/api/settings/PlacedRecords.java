@@ -1,10 +1,13 @@
 package org.mesohub.api.settings;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.mesohub.format.FieldChanges;
@@ -16,96 +19,135 @@ import org.mesohub.observation.Column;
 /**
  * The records of a table, placed on the columns of one file by their {@link ColumnIdentity}. A
  * record names a column as an earlier file had it, perhaps at another position or with another
- * serial number.
+ * serial number or unit.
  */
-public record PlacedRecords(
-    List<SensorRecord> sensors, Map<Integer, List<SensorRecord>> rivals, FieldChanges changes)
-    implements Recall {
+public final class PlacedRecords implements Recall {
+  private final List<String> recorded;
+  private final List<String> headings;
+  private final List<SensorRecord> sensors = new ArrayList<>();
+  private final Map<Integer, List<SensorRecord>> rivals = new TreeMap<>();
+
+  /** By the index of a column, the records that have its identity under another reference. */
+  private final Map<Integer, List<SensorRecord>> moved = new TreeMap<>();
+
+  private final FieldChanges changes;
 
   /**
    * @param recorded the headings to which the positions of the records refer
    * @param headings those of the file
    * @param isStored whether the file's stations have values in a column
    */
-  public static PlacedRecords of(
+  public PlacedRecords(
       Recall records, List<String> recorded, List<String> headings, Predicate<Column> isStored) {
-    List<SensorRecord> sensors = new ArrayList<>();
-    Map<Integer, List<SensorRecord>> moved = new TreeMap<>();
-    for (SensorRecord sensor : records.sensors()) {
-      movedTo(sensor, recorded, headings)
-          .ifPresentOrElse(
-              indexes ->
-                  indexes.forEach(
-                      index -> moved.computeIfAbsent(index, any -> new ArrayList<>()).add(sensor)),
-              () -> sensors.add(sensor));
-    }
+    this.recorded = recorded;
+    this.headings = headings;
+    records.sensors().forEach(this::place);
     // A record with the very heading of a column goes before those that may have moved to it.
-    moved
-        .keySet()
-        .removeIf(index ->
-            sensors.stream()
-                .anyMatch(one -> one.heading().equalsIgnoreCase(reference(index, headings))));
-    Map<Integer, List<SensorRecord>> rivals = new TreeMap<>();
-    moved.forEach((index, all) -> {
-      List<SensorRecord> running = all.stream().filter(one -> isRunning(one, isStored)).toList();
-      List<SensorRecord> likely = running.isEmpty() ? all : running;
-      if (likely.stream().allMatch(likely.getLast()::agreesWith)) {
-        sensors.add(likely.getLast().withHeading(reference(index, headings)));
-      } else {
-        rivals.put(index, likely);
-      }
-    });
-    List<FieldChanges.Change> changes =
-        records.changes().changes().stream()
-            .flatMap(change -> placed(change, recorded, headings))
-            .toList();
-    return new PlacedRecords(
-        sensors, rivals, new FieldChanges(changes, records.changes().current()));
+    Set<String> kept = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    sensors.forEach(one -> kept.add(one.heading()));
+    moved.keySet().removeIf(index -> kept.contains(reference(index)));
+    rivals.keySet().removeIf(index -> kept.contains(reference(index)) || moved.containsKey(index));
+    moved.forEach((index, all) -> choose(index, all, isStored));
+    this.changes =
+        new FieldChanges(
+            records.changes().changes().stream().flatMap(this::placed).toList(),
+            records.changes().current());
   }
 
-  /**
-   * The indexes of the columns that a record may mean; empty if it names its column as the file
-   * does.
-   */
-  private static Optional<List<Integer>> movedTo(
-      SensorRecord sensor, List<String> recorded, List<String> headings) {
+  @Override
+  public List<SensorRecord> sensors() {
+    return sensors;
+  }
+
+  @Override
+  public Map<Integer, List<SensorRecord>> rivals() {
+    return rivals;
+  }
+
+  @Override
+  public FieldChanges changes() {
+    return changes;
+  }
+
+  private void place(SensorRecord sensor) {
     String heading = sensor.heading();
-    if (ColumnIdentity.POSITION.matcher(heading).matches()) {
-      return recorded.equals(headings)
-          ? Optional.empty()
-          : Optional.of(
-              ColumnIdentity.at(heading, recorded)
-                  .map(identity -> identity.indexesIn(headings))
-                  .orElse(List.of()));
+    boolean isPosition = ColumnIdentity.POSITION.matcher(heading).matches();
+    if (isPosition ? recorded.equals(headings) : sensor.isName() || staysPut(heading)) {
+      sensors.add(sensor);
+      return;
     }
-    String name = ColumnIdentity.name(heading);
-    return name.equalsIgnoreCase(heading) || headings.stream().anyMatch(heading::equalsIgnoreCase)
-        ? Optional.empty()
-        : Optional.of(ColumnIdentity.indexes(name, headings));
+    ColumnIdentity identity = ColumnIdentity.of(heading, recorded).orElse(null);
+    if (identity == null && isPosition) {
+      return;
+    }
+    if (identity == null) {
+      identity = new ColumnIdentity(ColumnIdentity.name(heading), 0, 1);
+    }
+    String former = isPosition ? recorded.get(Integer.parseInt(heading.substring(1)) - 1) : heading;
+    Optional<Integer> certain = identity.indexIn(headings);
+    for (int index :
+        certain.map(List::of).orElse(ColumnIdentity.indexes(identity.name(), headings))) {
+      // A column that stood beside it in the earlier file is another one.
+      if (headings.get(index).equals(former) || !recorded.contains(headings.get(index))) {
+        at(index, sensor, former)
+            .ifPresent(one ->
+                (certain.isPresent() ? moved : rivals)
+                    .computeIfAbsent(index, any -> new ArrayList<>())
+                    .add(one));
+      }
+    }
+  }
+
+  /** Whether a heading still names its column, or no column has taken its place. */
+  private boolean staysPut(String heading) {
+    long now = headings.stream().filter(heading::equalsIgnoreCase).count();
+    return now == 0
+        ? ColumnIdentity.indexes(ColumnIdentity.name(heading), headings).isEmpty()
+        : Collections.frequency(headings, heading)
+            <= Math.max(1, Collections.frequency(recorded, heading));
+  }
+
+  /** A record for a column, in the unit of its heading; empty if that is of another quantity. */
+  private Optional<SensorRecord> at(int index, SensorRecord sensor, String former) {
+    SensorRecord placed = sensor.withHeading(reference(index));
+    Column column = sensor.untimed();
+    return column == null || !ColumnIdentity.differInUnit(former, headings.get(index))
+        ? Optional.of(placed)
+        : ColumnIdentity.statedUnit(headings.get(index), column.unit())
+            .map(unit -> placed.inUnit(unit).withBasis(sensor.basis(), sensor.isProvisional()));
+  }
+
+  /** Of the records of several loggers, the station follows those that it has values of. */
+  private void choose(int index, List<SensorRecord> all, Predicate<Column> isStored) {
+    List<SensorRecord> running =
+        all.stream()
+            .filter(one -> Optional.ofNullable(one.column()).map(isStored::test).orElse(true))
+            .toList();
+    List<SensorRecord> likely = running.isEmpty() ? all : running;
+    if (likely.stream().allMatch(likely.getLast()::agreesWith)) {
+      sensors.add(likely.getLast());
+    } else {
+      rivals.put(index, likely);
+    }
   }
 
   /** A change of a position follows its column. One of a replaced logger ends with that. */
-  private static Stream<FieldChanges.Change> placed(
-      FieldChanges.Change change, List<String> recorded, List<String> headings) {
+  private Stream<FieldChanges.Change> placed(FieldChanges.Change change) {
     SensorRecord sensor = change.sensor();
     if (recorded.equals(headings) || !ColumnIdentity.POSITION.matcher(sensor.heading()).matches()) {
       return Stream.of(change);
     }
-    return ColumnIdentity.at(sensor.heading(), recorded).stream()
-        .filter(identity -> identity.isCompleteIn(headings))
-        .flatMap(identity -> identity.indexesIn(headings).stream())
+    return ColumnIdentity.of(sensor.heading(), recorded)
+        .flatMap(identity -> identity.indexIn(headings))
+        .filter(index -> recorded.contains(headings.get(index)))
         .map(index ->
             new FieldChanges.Change(
-                change.station(), change.period(), sensor.withHeading(reference(index, headings))));
+                change.station(), change.period(), sensor.withHeading(reference(index))))
+        .stream();
   }
 
-  private static boolean isRunning(SensorRecord sensor, Predicate<Column> isStored) {
-    Column column = sensor.column();
-    return column == null || isStored.test(column);
-  }
-
-  private static String reference(int index, List<String> headings) {
+  private String reference(int index) {
     String heading = headings.get(index);
-    return headings.indexOf(heading) == headings.lastIndexOf(heading) ? heading : "$" + (index + 1);
+    return Collections.frequency(headings, heading) == 1 ? heading : "$" + (index + 1);
   }
 }

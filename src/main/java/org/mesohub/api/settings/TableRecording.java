@@ -59,12 +59,11 @@ public final class TableRecording {
     boolean departsFrom(RecordedTable similar) {
       List<SensorRecord> recorded = similar.sensors(stations);
       return !similar.hasHeadings(table.headings())
-          && (Stream.concat(
-                      sensors.stream()
-                          .filter(one -> one.basis().decides())
-                          .map(SensorRecord::heading),
-                      settings.values().stream())
-                  .anyMatch(ColumnIdentity.POSITION.asPredicate())
+          && (sensors.stream()
+                  .anyMatch(one ->
+                      one.basis().decides()
+                          && ColumnIdentity.needsRank(one.heading(), table.headings()))
+              || settings.values().stream().anyMatch(AnswerLines::isPositional)
               || (!replaces
                   && similar.lists(stations)
                   && sensors.stream()
@@ -163,8 +162,12 @@ public final class TableRecording {
 
   private void add(SensorRecord read, List<SensorRecord> earlier) {
     if (earlier.isEmpty()) {
-      // What a curator has said of a position stays with the table that had the column there.
-      Basis carried = AnswerLines.isPositional(read.heading()) ? Basis.ANSWERED : Basis.DEFINED;
+      // What a curator has said of one of several columns stays with the table that had the column
+      // there.
+      Basis carried =
+          ColumnIdentity.needsRank(read.heading(), put.table.headings())
+              ? Basis.ANSWERED
+              : Basis.DEFINED;
       write(read.basis() == Basis.SET ? read.withBasis(carried, false) : read, true);
       return;
     }

@@ -44,6 +44,8 @@ import org.mesohub.observation.notice.PutCode;
  */
 public final class TableEvidence {
   private static final Pattern READING = Pattern.compile("(air|dew|lwe|wind|relative)_.*");
+  private static final String SWITCHED_UNITS =
+      "\nIf the logger was switched to other units, its other columns may have changed too: give all units with --units or --column, and add --remember for later files.";
   private static final int COLUMNS_MAX = 512;
 
   /** Each costs a query for each temperature whose unit the input does not state. */
@@ -96,6 +98,7 @@ public final class TableEvidence {
 
   private final Map<String, Question> questions = new LinkedHashMap<>();
   private boolean isContradicted;
+  private boolean showsChange;
   private String timeLine = "";
   private boolean isTimeStated;
   private boolean isIntervalStated;
@@ -199,6 +202,9 @@ public final class TableEvidence {
     }
     judgeTimes(replacements.finding());
     judgeTimes(clocks.misread(plan.variableIndex >= 0));
+    if (plan.time.midnightEndsDate) {
+      judgeTimes(clocks.earlyMidnights());
+    }
     if (plan.series.get(0).fields().stream().anyMatch(SummaryDate.class::isInstance)) {
       isTimeStated |= isIntervalStated;
       judgeTimes(clocks.asDaily());
@@ -216,7 +222,7 @@ public final class TableEvidence {
                   Collectors.joining(
                       "\n",
                       "the values contradict how the table was read; nothing was stored. A mapping with these answers begins with 'columns : detected', or for a profile's file with 'columns : profile'.\n",
-                      "")),
+                      showsChange ? SWITCHED_UNITS : "")),
           List.copyOf(questions.values()),
           null);
     }
@@ -420,6 +426,7 @@ public final class TableEvidence {
         questions.put(question.column(), question);
       }
       isContradicted |= finding.isDecisive();
+      showsChange |= finding.showsChange();
     }
   }
 

@@ -58,7 +58,7 @@ public final class TimeField {
   private int formerOffsetSeconds;
   private @Nullable Predicate<TableRow> endsDay;
   private boolean ignoresTimeOfDay;
-  private boolean midnightEndsDate;
+  boolean midnightEndsDate;
   private boolean sawShortYear;
   private @Nullable Question formatQuestion;
   private String orderNote = "";

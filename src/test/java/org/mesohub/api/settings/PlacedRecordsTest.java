@@ -16,9 +16,13 @@ import org.mesohub.observation.Column;
 
 /** Each probe is recorded as a variable of its own, so a misplaced record shows. */
 class PlacedRecordsTest {
-  private record Probe(int number, String name, boolean hasSerial) {
+  private record Probe(int number, String name, int serials) {
     String heading(int logger) {
-      return hasSerial ? name + " (LGR S/N: " + logger + ")" : name;
+      return switch (serials) {
+        case 0 -> name;
+        case 1 -> "%s (LGR S/N: %d)".formatted(name, logger);
+        default -> "%s (LGR S/N: %d, SEN S/N: %d)".formatted(name, logger, number);
+      };
     }
 
     Column column() {
@@ -37,17 +41,17 @@ class PlacedRecordsTest {
     int asked = 0;
     for (int seed = 0; seed < Seeds.count(500, 1_500); seed++) {
       var random = new Random(seed);
-      boolean hasSerial = random.nextBoolean();
+      int serials = random.nextInt(3);
       List<Probe> first =
           IntStream.range(0, 2 + random.nextInt(6))
-              .mapToObj(number -> new Probe(number, "T" + random.nextInt(4), hasSerial))
+              .mapToObj(number -> new Probe(number, "T" + random.nextInt(4), serials))
               .toList();
       List<Probe> later = new ArrayList<>(first);
       if (random.nextBoolean()) {
         later.remove(random.nextInt(later.size()));
       }
       for (int added = random.nextInt(3); added > 0; added--) {
-        later.add(random.nextInt(later.size() + 1), new Probe(-added, "new" + added, false));
+        later.add(random.nextInt(later.size() + 1), new Probe(-added, "new" + added, 0));
       }
       int logger = 1 + random.nextInt(2);
       List<String> recorded = first.stream().map(probe -> probe.heading(1)).toList();
@@ -67,13 +71,15 @@ class PlacedRecordsTest {
             }
           };
 
-      PlacedRecords placed = PlacedRecords.of(records, recorded, headings, column -> true);
+      PlacedRecords placed = new PlacedRecords(records, recorded, headings, column -> true);
 
       for (int index = 0; index < later.size(); index++) {
         Probe probe = later.get(index);
         String reference = reference(index, headings);
         boolean lostItsTwin =
-            first.stream().anyMatch(one -> one.name.equals(probe.name) && !later.contains(one));
+            (serials < 2 || logger > 1)
+                && first.stream()
+                    .anyMatch(one -> one.name.equals(probe.name) && !later.contains(one));
         List<Column> found =
             placed.sensors().stream()
                 .filter(one -> one.heading().equals(reference))

@@ -131,6 +131,64 @@ class LaterFilesIT extends CommandsOnNode {
                 ""));
   }
 
+  private static String twoProbes(int logger, String unit, int day) {
+    return """
+    "Plot Title: 1"
+    "#","Date Time, GMT+00:00","Temp, %2$s (LGR S/N: %1$d, SEN S/N: 11)","Temp, %2$s (LGR S/N: %1$d, SEN S/N: 12)"
+    1,07/%3$d/24 12:00:00,40.1,35.5
+    2,07/%3$d/24 13:00:00,40.2,35.6
+    """
+        .formatted(logger, unit, day);
+  }
+
+  @Test
+  void probesWithOneNameKeepTheirMeaningsWithAnotherLoggerOrUnit() {
+    put("probes", "--column $4=soil_temperature[degF]@-0.1", twoProbes(1, "°F", 14));
+    put("probes", "", twoProbes(2, "°F", 15));
+    put("probes", "", twoProbes(2, "°C", 16));
+    put("probes", "", twoProbes(3, "°C", 17));
+
+    assertThat(values("--network probes --var air_temperature"))
+        .hasSize(8)
+        .allMatch(value -> value.contains("=40."));
+    assertThat(values("--network probes --var soil_temperature"))
+        .hasSize(8)
+        .allMatch(value -> value.contains("=35."))
+        .contains(
+            "2024-07-15T12:00 soil_temperature[[degF]]@-0.1=35.5",
+            "2024-07-17T12:00 soil_temperature[Cel]@-0.1=35.5");
+  }
+
+  @Test
+  void anAnswerOutlastsTheUnitInItsHeadingButNotItsQuantity() {
+    put(
+        "unit",
+        "--zone UTC --column Temp~(F)=soil_temperature[degF]@-0.1 --column Rain~(in)=own",
+        "time,Temp (F),Rain (in)\n2024-07-01 00:00,60,1\n");
+    put("unit", "", "time,Temp (C),Rain (mm/h)\n2024-07-02 00:00,15,2\n");
+
+    assertThat(values("--network unit"))
+        .contains("2024-07-02T00:00 soil_temperature[Cel]@-0.1=15")
+        .noneMatch(value -> value.matches("2024-07-02.*in_i.*"));
+  }
+
+  @Test
+  void anAddedColumnWithAnEqualHeadingIsAskedAbout() {
+    put("twin", "--zone UTC", day("time,Temp (C),RH (%)", 1, hour -> number(air(hour)) + ",70"));
+
+    assertThat(heldBack("twin", "", day(TWO, 2, LaterFilesIT::twoTemperatures)))
+        .contains("which of them it is");
+    put(
+        "twin",
+        SOIL + " --column $3=air_temperature[Cel]",
+        day(TWO, 2, LaterFilesIT::twoTemperatures));
+    put("twin", "", day(TWO, 3, LaterFilesIT::twoTemperatures));
+
+    assertThat(values("--network twin --var air_temperature"))
+        .hasSize(72)
+        .contains("2024-07-03T15:00 air_temperature[Cel]=29.0");
+  }
+
   @Test
   void aReplacedLoggerContinuesTheSeriesOfItsOwnStation() {
     put("serial", "--column $3=soil_temperature[Cel]@-0.1", hobo(1001, 14));
@@ -161,7 +219,10 @@ class LaterFilesIT extends CommandsOnNode {
 
     assertThat(heldBack(network, "", celsius)).contains("continues only in °C");
     assertThat(heldBack(network, "--accept", celsius)).contains("continues only in °C");
-    put(network, "--column Temp=air_temperature[Cel]", celsius);
+    assertThat(heldBack(network, "", day("time,Temp", 3, hour -> number(air(hour)))))
+        .contains("--remember");
+    put(network, "--column Temp=air_temperature[Cel] --remember", celsius);
+    put(network, "", day("time,Temp", 3, hour -> number(air(hour))));
 
     assertThat(values("--network " + network))
         .contains("2024-07-02T15:00 air_temperature[Cel]=29.0");
@@ -263,6 +324,12 @@ class LaterFilesIT extends CommandsOnNode {
   void aMidnightAfterTheEveningOfItsDateEndsThatDate() {
     assertThat(heldBack("last", "--zone UTC", midnightLast(14, 15))).contains("midnight : end");
     put("last", "--zone UTC --accept", midnightLast(14, 15));
+    assertThat(
+            heldBack(
+                "last",
+                "",
+                "Date,Time,Temp (C)\n2024-07-20,00:00,1\n2024-07-20,01:00,2\n2024-07-20,02:00,3\n"))
+        .contains("midnight : start");
     put("last", "", "Date,Time,Temp (C)\n2024-07-16,00:00,16.24\n2024-07-17,24:00,17.24\n");
 
     assertThat(values("--network last"))

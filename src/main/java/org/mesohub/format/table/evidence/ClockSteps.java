@@ -28,6 +28,9 @@ public final class ClockSteps extends Steps {
 
   // From one date to another.
   private long nextDays;
+  private long midnightsBesideEvening;
+  private long morningsAfterNextMidnight;
+  private long morningsBeforeNextMidnight;
   private long nextMonths;
   private long nextMonthsOvernight;
 
@@ -68,6 +71,13 @@ public final class ClockSteps extends Steps {
     lastDay = Math.max(lastDay, Math.max(day, before));
     if (Math.abs(day - before) == 1) {
       nextDays++;
+      if (Math.max(clock, last.clock) % Day.MICROS == 0) {
+        long apart = Math.abs(clock - last.clock);
+        boolean isMorning = apart > 12 * HOUR && apart < Day.MICROS;
+        midnightsBesideEvening += apart <= 12 * HOUR ? 1 : 0;
+        morningsAfterNextMidnight += isMorning && clock < last.clock ? 1 : 0;
+        morningsBeforeNextMidnight += isMorning && clock > last.clock ? 1 : 0;
+      }
       return;
     }
     LocalDate earlier = LocalDate.ofEpochDay(Math.min(day, before));
@@ -117,6 +127,17 @@ public final class ClockSteps extends Steps {
           nextMonthsOvernight >= 3);
     }
     return null;
+  }
+
+  /** Whether 00:00, which is read as the end of its date, begins it. */
+  public @Nullable Finding earlyMidnights() {
+    long early = forward >= back ? morningsAfterNextMidnight : morningsBeforeNextMidnight;
+    return early > 2 * midnightsBesideEvening
+        ? Finding.proposal(
+            "00:00 was read as the end of its date, but precedes the morning of that date",
+            true,
+            new Choice("midnight : start", "00:00 begins its date"))
+        : null;
   }
 
   /** Whether rows that are stored as daily summaries are readings. */

@@ -17,10 +17,9 @@ import org.mesohub.observation.Units;
 public final class Join {
   private static final int VALUES = 3;
 
-  /** Weather changes the temperature by less within a few hours, and within two days, in kelvin. */
-  private static final double SUDDEN_STEP_MIN = 15;
+  /** In kelvin. Reading °C as °F causes a larger step at any temperature above -6 °C. */
+  private static final double STEP_MIN = 15;
 
-  private static final double STEP_MIN = 30;
   private static final long SUDDEN_MICROS = 3 * Steps.HOUR;
 
   /** In the order of time. */
@@ -59,7 +58,8 @@ public final class Join {
     double step = Math.abs(kelvin(after, unit) - kelvin(before, unit));
     double otherStep = Math.abs(kelvin(after, other) - kelvin(before, unit));
     boolean isSudden = earliest.getFirst().micros() - stored.getLast().micros() <= SUDDEN_MICROS;
-    if (step < (isSudden ? SUDDEN_STEP_MIN : STEP_MIN) || 2 * otherStep > step) {
+    // Across a gap, weather can cause such a step, so the other unit must fit more closely.
+    if (step < STEP_MIN || (isSudden ? 2 : 3) * otherStep > step) {
       return null;
     }
     return Finding.change(

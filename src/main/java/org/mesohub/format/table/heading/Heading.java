@@ -45,6 +45,9 @@ public record Heading(String text, String name, String unit, List<String> words,
   private static final HeadingMemo<Cells, Heading> PARSED =
       new HeadingMemo<>(cells -> parse(cells.text, cells.unitRow));
 
+  private static final HeadingMemo<String, String> LASTING =
+      new HeadingMemo<>(Heading::withoutSerialNumbersAndUnit);
+
   private Heading(String text, String name, String unit, List<String> words) {
     this(text, name, unit, words, String.join("", words));
   }
@@ -60,9 +63,17 @@ public record Heading(String text, String name, String unit, List<String> words,
     return PARSED.get(new Cells(text, unitRow), text, unitRow);
   }
 
-  /** What remains of a heading when its logger or sensor is replaced. */
-  public static String withoutSerialNumbers(String text) {
-    return text.contains("S/N") ? SERIAL_NUMBER.matcher(text).replaceAll("") : text;
+  /** What remains of a heading when its logger is replaced, or switched to other units. */
+  public static String lastingPart(String text) {
+    return LASTING.get(text, text, "");
+  }
+
+  private static String withoutSerialNumbersAndUnit(String text) {
+    String rest = SERIAL_NUMBER.matcher(text).replaceAll("");
+    String unit = of(text).unit;
+    int at = rest.lastIndexOf(unit);
+    boolean isUnit = UnitNames.code(unit).or(() -> UnitNames.code(unit, "Cel")).isPresent();
+    return isUnit && at > 0 ? rest.substring(0, at) + rest.substring(at + unit.length()) : rest;
   }
 
   private static Heading parse(String text, String unitRow) {

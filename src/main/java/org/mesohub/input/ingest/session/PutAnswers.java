@@ -201,7 +201,7 @@ public final class PutAnswers {
         key,
         stations,
         choice,
-        PlacedRecords.of(
+        new PlacedRecords(
             curated,
             table == null ? headings : table.answer().getHeadingsList(),
             headings,

@@ -89,7 +89,7 @@ final class RecordChoice {
                 one.basis().decides()
                     && (isListed || one.basis() != SensorRecord.Basis.DETECTED)
                     && (fits.test(one.heading())
-                        || ColumnIdentity.at(one.heading(), table.answer().getHeadingsList())
+                        || ColumnIdentity.of(one.heading(), table.answer().getHeadingsList())
                             .isPresent()))
             .toList();
     settings.putAll(table.settings(isListed ? stations : List.of()));

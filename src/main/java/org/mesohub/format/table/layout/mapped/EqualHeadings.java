@@ -10,6 +10,7 @@ import org.mesohub.format.ColumnText;
 import org.mesohub.format.Question;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.format.table.Table;
+import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.layout.columns.ColumnUses;
 import org.mesohub.format.table.layout.columns.UnknownColumns;
 import org.mesohub.format.table.mapping.Target;
@@ -51,15 +52,22 @@ public record EqualHeadings(Table table, ColumnUses uses, MappingOverrides corre
 
   private Question which(int index, List<SensorRecord> records) {
     String reference = uses.reference(index);
+    Map<String, Question.Choice> choices = new LinkedHashMap<>();
+    for (SensorRecord one : records) {
+      String lines = Target.lines(one, reference);
+      choices.put(lines, new Question.Choice(lines, ColumnText.everyday(one)));
+    }
+    Column read = uses.target(index);
+    if (read != null && !read.unit().equals(HeadingVocabulary.UNKNOWN_UNIT)) {
+      String line = Target.line(read, reference);
+      choices.putIfAbsent(line, new Question.Choice(line, ColumnText.everyday(read)));
+    }
     return Question.ofColumn(
         reference,
-        "earlier files had several columns like '%s', and nothing shows which of them it is"
-            .formatted(table.name(index)),
+        "column $%d, '%s', is like one of earlier files, but nothing shows which of them it is"
+            .formatted(index + 1, table.name(index)),
         "",
-        records.stream()
-            .map(one -> new Question.Choice(Target.lines(one, reference), ColumnText.everyday(one)))
-            .distinct()
-            .toList());
+        List.copyOf(choices.values()));
   }
 
   /** Whether some columns have different values, and are neither running series nor asked about. */
