@@ -5,6 +5,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.ContextAwareBase;
@@ -83,6 +84,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     var stderr = new StderrAppender(Logging::isJson);
     stderr.setContext(context);
     stderr.setName("stderr");
+    stderr.addFilter(new LateFailures());
     stderr.addFilter(new OutageEchoes());
     stderr.start();
     context.getLogger("ROOT").addAppender(stderr);
@@ -94,7 +96,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context.getLogger("io.vertx.core.http.impl.HttpClientRequestImpl").setLevel(Level.OFF);
     // They log each link that a web server refuses or closes; the peer's tracker logs it once.
     context.getLogger("io.vertx.core.http.impl.HttpClientResponseImpl").setLevel(Level.OFF);
-    context.getLogger("io.vertx.core.http.impl.HttpClientConnectionInternal").setLevel(Level.ERROR);
+    context.getLogger("io.vertx.core.http.impl.HttpClientConnection").setLevel(Level.ERROR);
     context.getLogger("io.netty.handler.codec.http2.DefaultHttp2Connection").setLevel(Level.OFF);
     // It logs every failed attempt to connect; the session logs each cause once.
     context.getLogger("io.vertx.mqtt.impl.MqttClientImpl").setLevel(Level.OFF);
@@ -114,6 +116,22 @@ public final class Logging extends ContextAwareBase implements Configurator {
     // Caffeine logs a stack trace for every failed chunk load; the reader reports the cause.
     CACHE_LOADS.setLevel(java.util.logging.Level.OFF);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+  }
+
+  /**
+   * Drops the error that Vert.x logs when a write fails on a connection that has just closed and it
+   * completes the write's promise twice.
+   */
+  static final class LateFailures extends Filter<ILoggingEvent> {
+    @Override
+    public FilterReply decide(ILoggingEvent event) {
+      IThrowableProxy failure = event.getThrowableProxy();
+      return failure != null
+              && event.getLoggerName().equals("io.vertx.core.impl.ContextImpl")
+              && "Promise already completed".equals(failure.getMessage())
+          ? FilterReply.DENY
+          : FilterReply.NEUTRAL;
+    }
   }
 
   /**

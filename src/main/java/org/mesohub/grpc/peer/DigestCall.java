@@ -16,6 +16,7 @@ import org.mesohub.api.routing.Digest;
 import org.mesohub.grpc.AnnouncementCodec;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.call.Call;
+import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.wire.DigestBacklog;
 import org.mesohub.grpc.wire.DigestBacklog.Subject;
 import org.mesohub.proto.v1.DigestPiece;
@@ -85,6 +86,8 @@ final class DigestCall {
   }
 
   private void onUpdate(Told state) {
+    // A removed peer must get the refusal, and not a digest that says that there is no data.
+    Inbound.guarded(call, call.caller()::requireValid);
 
     latest = state;
     latestNanos = System.nanoTime();
