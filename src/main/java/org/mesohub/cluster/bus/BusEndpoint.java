@@ -1,6 +1,7 @@
 package org.mesohub.cluster.bus;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -53,6 +54,7 @@ public final class BusEndpoint {
 
   private final Vertx vertx;
   private final EventBus bus;
+  private final SendingLoop loop;
   private final String clusterId;
   private final String selfId;
   private final long bootId = new SecureRandom().nextLong();
@@ -86,6 +88,7 @@ public final class BusEndpoint {
     this.originNanos = clockNanos.getAsLong();
     this.vertx = vertx;
     this.bus = vertx.eventBus();
+    this.loop = new SendingLoop(vertx);
     this.clusterId = clusterId;
     this.selfId = selfId;
     this.executors = new InboundExecutors(selfId);
@@ -267,14 +270,16 @@ public final class BusEndpoint {
 
   private Future<Message<Frame>> request(
       String address, List<Frame> frames, DeliveryOptions options) {
-    try {
-      for (Frame fragment : frames.subList(0, frames.size() - 1)) {
-        bus.send(address, fragment, options);
-      }
-      return bus.request(address, frames.getLast(), options);
-    } catch (IllegalStateException e) {
-      return Future.failedFuture(e); // the bus is closing
-    }
+    Promise<Message<Frame>> response = Promise.promise();
+    loop.run(
+            () -> {
+              for (Frame fragment : frames.subList(0, frames.size() - 1)) {
+                bus.send(address, fragment, options);
+              }
+              bus.<Frame>request(address, frames.getLast(), options).onComplete(response);
+            })
+        .onFailure(response::tryFail);
+    return response.future();
   }
 
   private void receive(Message<Frame> message) {
@@ -366,7 +371,7 @@ public final class BusEndpoint {
   }
 
   private void reply(Message<Frame> message, Frame request, byte[] payload) {
-    message.reply(
+    var reply =
         new Frame(
             FrameKind.REPLY,
             selfId,
@@ -377,12 +382,12 @@ public final class BusEndpoint {
             0,
             0,
             1,
-            Buffer.buffer(payload)),
-        new DeliveryOptions().setCodecName(FrameCodec.NAME));
+            Buffer.buffer(payload));
+    loop.run(() -> message.reply(reply, new DeliveryOptions().setCodecName(FrameCodec.NAME)));
   }
 
-  private static void refuse(Message<Frame> message, Refusal reason, String text) {
-    message.fail(reason.ordinal() + 1, text);
+  private void refuse(Message<Frame> message, Refusal reason, String text) {
+    loop.run(() -> message.fail(reason.ordinal() + 1, text));
   }
 
   /** The number of frames from a peer that were dropped as stale. */
@@ -407,6 +412,10 @@ public final class BusEndpoint {
 
   Vertx vertx() {
     return vertx;
+  }
+
+  SendingLoop loop() {
+    return loop;
   }
 
   String clusterId() {

@@ -71,7 +71,11 @@ final class IdentityProbe implements AutoCloseable {
 
   /** Probes a peer's address; a reply updates {@link BusEndpoint#setDiagnosis}. */
   void probe(String peerId) {
-    membership.now().member(peerId).ifPresent(peer -> bus.send(PREFIX + location(peer), self()));
+    membership.now().member(peerId).ifPresent(peer -> send(location(peer), self()));
+  }
+
+  private void send(String location, JsonObject message) {
+    endpoint.loop().run(() -> bus.send(PREFIX + location, message));
   }
 
   private JsonObject self() {
@@ -93,7 +97,7 @@ final class IdentityProbe implements AutoCloseable {
                 .member(other.getString("node"))
                 .map(IdentityProbe::location)
                 .orElse("");
-        bus.send(PREFIX + other.getString("place"), self().put("known", location));
+        send(other.getString("place"), self().put("known", location));
         return;
       }
       for (Member peer : membership.now().others()) {
