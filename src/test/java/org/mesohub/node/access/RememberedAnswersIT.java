@@ -192,10 +192,12 @@ class RememberedAnswersIT {
                 "scale Rain (mm) : 0.2",
                 "dew_point_temperature[degF] = Dew"),
         "station,time,Temp (C),Rain (mm),Dew\nA,2023-01-01T00:00Z,3,1,30\n");
+    String other = "id,date,Temp (°C),Gust (m/s),RH (%)\nA,2024-01-01T00:00Z,3,5,80\n";
+    assertThat(put("near --dry-run", other))
+        .contains("in another table", "soil_temperature[Cel] = Temp (°C)");
+    // The same table with one more column and a unit spelled differently needs no answer.
     String wider = "station,time,Temp (°C),Rain (mm),Dew,Batt\nA,2024-01-01T00:00Z,3,21,2,12\n";
-    assertThat(put("near --dry-run", wider))
-        .contains("in another table", "soil_temperature[Cel] = Temp (°C)", "times 0.2");
-    put("near --accept", wider);
+    assertThat(put("near", wider)).contains("'Temp (°C)' as Soil temperature", "times 0.2");
     assertThat(get("near")).contains("soil_temperature", ",4.2", "DWPF").doesNotContain("air_temp");
   }
 
