@@ -1,5 +1,6 @@
 package org.mesohub.api;
 
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.util.List;
 import java.util.Map;
 import org.mesohub.format.Answers;
@@ -30,9 +31,6 @@ public record Answering(
 
   /** Adds the mode and the sender's answers to the remembered ones. */
   public Answers addTo(Answers known) {
-    return known
-        .withMode(mode)
-        .withLines((network, headings) ->
-            (known.lines(network, headings) + "\n" + lines(headings)).strip());
+    return known.withMode(mode).withLines(ColumnOrigin.ANSWER, (network, headings) -> lines(headings));
   }
 }

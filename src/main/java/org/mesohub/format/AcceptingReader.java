@@ -1,5 +1,7 @@
 package org.mesohub.format;
 
+import java.util.stream.Collectors;
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.ZoneId;
@@ -128,15 +130,14 @@ final class AcceptingReader implements FormatReader {
             default -> hints;
           };
     }
-    return options.withHints(hints).withAnswers(options.answers().withLines(this::lines));
+    return options.withHints(hints).withAnswers(options.answers().withLines(ColumnOrigin.ACCEPTED, (network, headings) -> lines(headings)));
   }
 
-  private String lines(String network, List<String> headings) {
+  private String lines(List<String> headings) {
     return accepted.stream()
         .filter(one -> one.option().equals("mapping") && one.headings().equals(headings))
-        .map(one -> "\n" + one.proposal())
-        .reduce(options.answers().lines(network, headings), String::concat)
-        .strip();
+        .map(Question::proposal)
+        .collect(Collectors.joining("\n"));
   }
 
   private InputStream metered(InputSpool spool) {

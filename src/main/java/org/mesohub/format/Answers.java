@@ -1,5 +1,8 @@
 package org.mesohub.format;
 
+import java.util.stream.Collectors;
+import java.util.function.BiConsumer;
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -11,7 +14,7 @@ import org.mesohub.observation.StoredValues;
 /** What a reader knows about the answers to its {@link Question}s. */
 public record Answers(
     Mode mode,
-    BiFunction<String, List<String>, String> given,
+    Lines given,
     BiPredicate<StationSelector, Column> stored,
     StoredValues values,
     Function<String, ColumnWriters> writers,
@@ -19,17 +22,26 @@ public record Answers(
   public static final Answers NONE =
       new Answers(
           Mode.DEFAULT,
-          (network, headings) -> "",
+          (origin, network, headings) -> "",
           (station, column) -> false,
           StoredValues.NONE,
           network -> new ColumnWriters(),
           SensorRecords.NONE);
+
+  /** Those that have {@link Lines}, in rising precedence. */
+  public static final List<ColumnOrigin> ORIGINS =
+      List.of(ColumnOrigin.REMEMBERED, ColumnOrigin.ACCEPTED, ColumnOrigin.ANSWER);
 
   private static final int QUESTIONS_MIN = 10;
   private static final int NAMED_HEADINGS_MAX = 50_000;
 
   /** Stands for every column in {@link #isStored}. */
   public static final Column ANY_COLUMN = Column.text("");
+
+  /** Lines of a {@code columns : detected} mapping, without that line; may be empty. */
+  public interface Lines {
+    String of(ColumnOrigin origin, String network, List<String> headings);
+  }
 
   /** What happens to a column whose meaning is only likely. */
   public enum Mode {
@@ -42,11 +54,13 @@ public record Answers(
   }
 
   /**
-   * The remembered or accepted lines of a {@code columns : detected} mapping, without that line;
-   * may be empty. A reader calls this for each table before it asks anything about the table.
+   * The lines of all origins. A reader asks for them before it asks anything about a table.
    */
   public String lines(String network, List<String> headings) {
-    return given.apply(network, headings);
+    return ORIGINS.stream()
+        .map(origin -> given.of(origin, network, headings))
+        .filter(lines -> !lines.isEmpty())
+        .collect(Collectors.joining("\n"));
   }
 
   /** Whether the network already has values in the column. */
@@ -85,7 +99,22 @@ public record Answers(
     return new Answers(other, given, stored, values, writers, records);
   }
 
-  public Answers withLines(BiFunction<String, List<String>, String> lines) {
+  /** Replaces the lines of one origin. */
+  public Answers withLines(ColumnOrigin origin, BiFunction<String, List<String>, String> lines) {
+    return with((asked, network, headings) ->
+        asked == origin ? lines.apply(network, headings) : given.of(asked, network, headings));
+  }
+
+  /** Shows a watcher the headings and lines of each table that a reader asks about. */
+  public Answers watchedBy(BiConsumer<List<String>, String> watcher) {
+    return with((origin, network, headings) -> {
+      String lines = given.of(origin, network, headings);
+      watcher.accept(headings, lines);
+      return lines;
+    });
+  }
+
+  private Answers with(Lines lines) {
     return new Answers(mode, lines, stored, values, writers, records);
   }
 

@@ -21,13 +21,7 @@ final class AskingReader extends ForwardingSink implements FormatReader {
   AskingReader(ReaderOptions options, RowSink sink) {
     super(sink);
     answers = options.answers();
-    Answers watched =
-        options
-            .answers()
-            .withLines((network, headings) -> {
-              current = List.copyOf(headings);
-              return options.answers().lines(network, headings);
-            });
+    Answers watched = answers.watchedBy((headings, lines) -> current = List.copyOf(headings));
     reader = FormatReaders.readOnce(options.withAnswers(watched), this);
   }
 

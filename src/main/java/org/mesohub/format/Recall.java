@@ -1,5 +1,6 @@
 package org.mesohub.format;
 
+import org.mesohub.format.table.mapping.ColumnTable;
 import java.util.List;
 import java.util.Map;
 
@@ -39,10 +40,8 @@ public interface Recall {
     return FieldChanges.NONE;
   }
 
-  /** Whether the put has its own answer for a column, which goes before every record. */
-  default boolean isOverruled(String reference) {
-    return false;
-  }
+  /** Learns all that is said about the table, before its rows are read. */
+  default void readBy(ColumnTable columns) {}
 
   /** Whether the sender wants to look at the columns of a table with new headings. */
   default boolean wantsReview() {
@@ -56,10 +55,6 @@ public interface Recall {
 
   /** Whether a decisive contradiction concerns a remembered line, and was never answered. */
   default boolean reopens(Question contradiction) {
-    return false;
-  }
-
-  default boolean hasTimeFormat() {
     return false;
   }
 

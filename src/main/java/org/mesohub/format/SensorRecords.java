@@ -17,7 +17,10 @@ public interface SensorRecords {
    * @param headings as {@link Answers#lines} takes them
    * @param profile the one that reads it; empty for none
    */
-  record TableKey(String network, List<String> stations, List<String> headings, String profile) {}
+  record TableKey(String network, List<String> stations, List<String> headings, String profile) {
+    /** The most stations by which the records of a table are chosen. */
+    public static final int STATIONS_MAX = 16;
+  }
 
   /** What curators had said at one moment. Immutable. */
   interface Version {

@@ -43,7 +43,7 @@ public final class AnswerLines {
     for (MappingLine line : parse(text).written()) {
       if (line.key().equals("ignore")) {
         for (String name : line.columns()) {
-          lines.add(new MappingLine("ignore : " + name, line.key(), List.of(name), true));
+          lines.add(new MappingLine("ignore : " + name, line.key(), name, List.of(name), true));
         }
       } else if (!line.key().equals("columns")) {
         lines.add(line);

@@ -1,5 +1,11 @@
 package org.mesohub.api.settings;
 
+import org.mesohub.format.SensorRecords.TableKey;
+import java.util.Optional;
+import java.math.BigDecimal;
+import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnOrigin;
+import org.mesohub.format.table.mapping.ColumnTable;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Comparator;
@@ -53,6 +59,57 @@ public record RecordedTable(
 
   public String id() {
     return answer.getId();
+  }
+
+  /** What is remembered for exactly these headings. */
+  public ColumnTable remembered() {
+    return new ColumnTable(answer.getHeadingsList())
+        .write(ColumnOrigin.REMEMBERED, String.join("\n", answer.getLinesList()));
+  }
+
+  /** The variables that are {@link #remembered} by heading, as records. */
+  public List<SensorRecord> answered() {
+    List<String> headings = answer.getHeadingsList();
+    ColumnMapping mapping = remembered().mapping();
+    return mapping.targets().stream()
+        .filter(one -> headings.stream().anyMatch(one.reference()::equalsIgnoreCase))
+        .filter(one -> !ColumnIdentity.POSITION.matcher(one.reference()).matches())
+        .map(one ->
+            new SensorRecord(
+                one.reference(),
+                ColumnIdentity.unitCell(one.reference(), headings),
+                false,
+                one.column(),
+                mapping.scales().getOrDefault(one.reference(), BigDecimal.ONE),
+                0,
+                SensorRecord.Basis.ANSWERED,
+                false,
+                null))
+        .toList();
+  }
+
+  /** The zone that is remembered for a station, by its present and former ids. */
+  public Optional<String> zone(String station) {
+    var zones = new HashMap<>(answer.getZonesMap());
+    zones
+        .keySet()
+        .removeIf(id -> station.isEmpty() || !current.apply(id).equals(current.apply(station)));
+    // Stations that were joined may disagree.
+    return Set.copyOf(zones.values()).size() == 1
+        ? zones.values().stream().findFirst()
+        : Optional.ofNullable(zones.get(station));
+  }
+
+  /**
+   * The stations of a file, as far as they are known before it is read. If only the records say
+   * which column names them, they are taken to be those of the earlier files.
+   */
+  public List<String> stationsOf(List<String> named) {
+    List<String> listed =
+        stored.getStationsList().stream().map(current).limit(TableKey.STATIONS_MAX).toList();
+    return named.equals(List.of("")) && !lists(named) && settings(listed).containsKey("station")
+        ? listed
+        : named;
   }
 
   public boolean isField() {

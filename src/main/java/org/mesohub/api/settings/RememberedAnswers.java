@@ -1,5 +1,8 @@
 package org.mesohub.api.settings;
 
+import org.mesohub.format.table.mapping.ColumnOrigin;
+import org.mesohub.format.table.mapping.ColumnTable;
+import org.mesohub.format.table.mapping.ColumnIdentity;
 import java.math.BigDecimal;
 import java.util.HexFormat;
 import java.util.List;
@@ -98,7 +101,7 @@ public final class RememberedAnswers {
         .findFirst()
         .or(() ->
             found.stream()
-                .filter(one -> !AnswerLines.isPositional(one.getLinesList().toString()))
+                .filter(one -> !ColumnIdentity.isPositional(one.getLinesList().toString()))
                 .findFirst());
   }
 
@@ -142,11 +145,16 @@ public final class RememberedAnswers {
     Optional<RememberedAnswer> known = find(name, headings);
     RememberedAnswer.Builder next = known.orElse(RememberedAnswer.getDefaultInstance()).toBuilder();
     if (known.isEmpty()
-        || (AnswerLines.isPositional(lines) && !next.getHeadingsList().equals(headings))) {
+        || (ColumnIdentity.isPositional(lines) && !next.getHeadingsList().equals(headings))) {
       next.setId(id(name, headings)).setNetwork(name).clearHeadings().addAllHeadings(headings);
     }
-    List<String> merged = AnswerLines.merged(next.getLinesList(), lines, headings);
-    AnswerLines.parse(String.join("\n", merged));
+    List<String> merged =
+        new ColumnTable(headings)
+            .write(ColumnOrigin.REMEMBERED, String.join("\n", next.getLinesList()))
+            .write(ColumnOrigin.ANSWER, lines)
+            .entries()
+            .map(entry -> entry.line().text())
+            .toList();
     next.clearConfirmed().addAllConfirmed(confirmed);
     RememberedAnswer answer = next.clearLines().addAllLines(merged).putAllZones(zones).build();
     requireRoom(answer, all.get(), BYTES_MAX, "the cluster");

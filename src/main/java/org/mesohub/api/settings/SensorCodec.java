@@ -1,5 +1,7 @@
 package org.mesohub.api.settings;
 
+import org.mesohub.format.FormatException;
+import org.mesohub.format.table.mapping.ColumnTable;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.math.BigDecimal;
 import java.util.Objects;
@@ -60,8 +62,8 @@ final class SensorCodec {
       return Objects.equals(column(label(column)), column)
           && (column == null
               || !sensor.basis().decides()
-              || AnswerLines.parse(Target.lines(sensor, "$1")).values().containsValue(column));
-    } catch (ApiException e) {
+              || ColumnTable.parse(Target.lines(sensor, "$1")).values().containsValue(column));
+    } catch (ApiException | FormatException e) {
       return false;
     }
   }

@@ -63,7 +63,7 @@ public final class TableRecording {
                   .anyMatch(one ->
                       one.basis().decides()
                           && ColumnIdentity.needsRank(one.heading(), table.headings()))
-              || settings.values().stream().anyMatch(AnswerLines::isPositional)
+              || settings.values().stream().anyMatch(ColumnIdentity::isPositional)
               || (!replaces
                   && similar.lists(stations)
                   && sensors.stream()

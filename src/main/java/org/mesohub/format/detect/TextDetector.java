@@ -83,7 +83,7 @@ final class TextDetector implements FormatReader {
       public void sensors(TableSensors table) {
         var settings = new HashMap<>(table.settings());
         settings.put(Recall.ENCODING, stated.name());
-        super.sensors(new TableSensors(table.table(), table.sensors(), settings, table.recalled()));
+        super.sensors(new TableSensors(table.table(), table.sensors(), settings));
       }
     };
   }

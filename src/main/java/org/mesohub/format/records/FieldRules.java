@@ -1,5 +1,6 @@
 package org.mesohub.format.records;
 
+import org.mesohub.format.table.mapping.SensorNumbers;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -11,7 +12,6 @@ import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.layout.columns.LoneHeading;
 import org.mesohub.format.table.layout.columns.Proposals;
-import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;
 import org.mesohub.observation.Column;

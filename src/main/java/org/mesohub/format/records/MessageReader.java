@@ -1,5 +1,6 @@
 package org.mesohub.format.records;
 
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -184,7 +185,7 @@ public final class MessageReader {
     Map<String, String> kept = new LinkedHashMap<>();
     ReaderOptions answered =
         options.withAnswers(
-            given.withLines((network, fields) ->
+            given.withLines(ColumnOrigin.REMEMBERED, (network, fields) ->
                 fields.stream()
                     .map(field -> kept.getOrDefault(field, given.lines(network, List.of(field))))
                     .collect(Collectors.joining("\n"))));

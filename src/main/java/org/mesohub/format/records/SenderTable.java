@@ -1,5 +1,6 @@
 package org.mesohub.format.records;
 
+import org.mesohub.format.table.mapping.SensorNumbers;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +37,6 @@ import org.mesohub.format.table.layout.columns.LoneHeading;
 import org.mesohub.format.table.layout.columns.Meaning;
 import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.layout.columns.RowPeriod;
-import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;

@@ -1,5 +1,8 @@
 package org.mesohub.format.table;
 
+import org.mesohub.observation.Column;
+import java.util.function.Predicate;
+import org.mesohub.format.table.mapping.ColumnTable;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -10,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.Recall;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.SensorRecord;
 import org.mesohub.format.SensorRecords;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
@@ -38,8 +40,11 @@ public final class TableContext {
   /** Under which the current table is recorded; null if it is not. */
   public SensorRecords.@Nullable TableKey recordedAs;
 
-  /** By reference, the records by which the current table is read. */
-  public Map<String, SensorRecord> recalled = Map.of();
+  /** All that is said about the current table. */
+  public ColumnTable columns = new ColumnTable(List.of());
+
+  /** Whether the series that the current table continues have values in a column. */
+  public Predicate<Column> isStored = column -> false;
 
   /** What the current table has shown for later ones, as in {@link Recall#settings}. */
   public final Map<String, String> shown = new HashMap<>();
@@ -96,7 +101,8 @@ public final class TableContext {
     complete("", null, "", null, List.of());
     recall = Recall.NONE;
     recordedAs = null;
-    recalled = Map.of();
+    columns = new ColumnTable(List.of());
+    isStored = column -> false;
     shown.clear();
   }
 

@@ -344,7 +344,7 @@ public final class TableEvidence {
       if (finding == null || !finding.isDecisive()) {
         finding = changedUnit(watch).orElse(finding);
       }
-      SensorRecord recorded = table.context().recalled.get(watch.reading.reference());
+      SensorRecord recorded = table.context().columns.record(watch.reading.reference());
       // Values that were stored under an assumption do not bear it out.
       if (finding != null
           && (recorded == null || recorded.basis() != SensorRecord.Basis.ASSUMED)
@@ -399,7 +399,7 @@ public final class TableEvidence {
   }
 
   private void report(Finding finding, Question question, boolean isStated) {
-    SensorRecord recorded = table.context().recalled.get(question.column());
+    SensorRecord recorded = table.context().columns.record(question.column());
     if (isStated
         && finding.isDecisive()
         && recorded != null

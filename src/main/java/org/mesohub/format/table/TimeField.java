@@ -1,5 +1,6 @@
 package org.mesohub.format.table;
 
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -103,9 +104,7 @@ public final class TimeField {
     this.zone = new TableZone(context, givenZone, known.zone);
     String given = context.settings().timeFormat();
     boolean isRemembered =
-        !given.isEmpty()
-            && context.options().hints().settings().timeFormat().isEmpty()
-            && context.recall().hasTimeFormat();
+        context.columns.states("timeformat", ColumnOrigin::isEarlier);
     String format =
         given.isEmpty()
                 || (isRemembered

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest;
 
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -288,7 +289,7 @@ public final class Ingest implements AutoCloseable {
     var writers = new ColumnWriters();
     answers =
         Answers.NONE
-            .withLines(store::lines)
+            .withLines(ColumnOrigin.REMEMBERED, store::lines)
             .withRecords(store.records())
             .withWriters(network -> writers)
             .withValues((of, column, micros) ->

@@ -2,6 +2,7 @@ package org.mesohub.format.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,12 +119,12 @@ class PartialTimesTest {
 
   @Test
   void asksAgainForRememberedYear() {
-    TextInput input = table("time,temp_c", "12/30 10:00,5").answered("timeFormat : 2019 M/d");
+    TextInput input = table("time,temp_c", "12/30 10:00,5");
     var recall =
         new Recall() {
           @Override
-          public boolean hasTimeFormat() {
-            return true;
+          public Map<String, String> settings() {
+            return Map.of("timeformat", "timeFormat : 2019 M/d");
           }
         };
     assertThat(

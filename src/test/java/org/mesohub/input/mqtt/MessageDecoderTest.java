@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,7 +145,7 @@ class MessageDecoderTest {
           .contains("answers set --network home \"air_temperature[Cel] = temperature\"");
 
       answers =
-          answers.withLines((network, fields) ->
+          answers.withLines(ColumnOrigin.REMEMBERED, (network, fields) ->
               fields.equals(List.of("temperature"))
                   ? "air_temperature[Cel] = temperature\nscale temperature : 0.1"
                   : "");
@@ -287,7 +288,7 @@ class MessageDecoderTest {
   }
 
   private void answer(String field, String lines) {
-    answers = answers.withLines((network, fields) -> fields.equals(List.of(field)) ? lines : "");
+    answers = answers.withLines(ColumnOrigin.REMEMBERED, (network, fields) -> fields.equals(List.of(field)) ? lines : "");
   }
 
   @Test

@@ -64,14 +64,7 @@ final class WeewxDays extends ForwardingSink {
 
   /** The options of the archive's reader, whose answers this notices. */
   ReaderOptions options() {
-    return options.withAnswers(
-        options
-            .answers()
-            .withLines((network, headings) -> {
-              String lines = options.answers().lines(network, headings);
-              stated.append(lines);
-              return lines;
-            }));
+    return options.withAnswers(options.answers().watchedBy((headings, lines) -> stated.append(lines)));
   }
 
   @Override

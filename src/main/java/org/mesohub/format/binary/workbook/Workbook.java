@@ -136,10 +136,9 @@ public final class Workbook {
     List<String> headings = new ArrayList<>();
     Answers answers = layer.options().answers();
     Answers watched =
-        answers.withLines((network, names) -> {
+        answers.watchedBy((names, lines) -> {
           headings.clear();
           headings.addAll(names);
-          return answers.lines(network, names);
         });
     ReaderOptions options = layer.options().withHints(hints).withAnswers(watched);
     var merges = new MergedRanges(book, sheet);

@@ -1,5 +1,6 @@
 package org.mesohub.format.source.influx;
 
+import org.mesohub.format.table.mapping.SensorNumbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +31,6 @@ import org.mesohub.format.table.layout.columns.Meaning;
 import org.mesohub.format.table.layout.columns.Meaning.Certainty;
 import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.layout.columns.RowPeriod;
-import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;

@@ -1,5 +1,6 @@
 package org.mesohub.format.table.mapping;
 
+import java.util.regex.Matcher;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -47,9 +48,54 @@ public record ColumnIdentity(String name, int rank, int count) {
         : Optional.empty();
   }
 
+  /** Whether a line, or a reference, names a column by its position. */
+  public static boolean isPositional(String text) {
+    return POSITION.matcher(text).find();
+  }
+
+  /** A line with the positions that its columns have in another file; empty if one is not there. */
+  public static Optional<String> moved(String line, List<String> recorded, List<String> headings) {
+    Matcher position = POSITION.matcher(line);
+    var moved = new StringBuilder();
+    while (position.find()) {
+      Optional<Integer> index = of(position.group(), recorded).flatMap(one -> one.indexIn(headings));
+      if (index.isEmpty()) {
+        return Optional.empty();
+      }
+      position.appendReplacement(moved, "\\$" + (index.get() + 1));
+    }
+    return Optional.of(position.appendTail(moved).toString());
+  }
+
+  /** A heading's cell in the row of units, which follows the names as "name [unit]"; may be empty. */
+  public static String unitCell(String heading, List<String> headings) {
+    return headings.stream()
+        .filter(one -> one.startsWith(heading + " ["))
+        .map(one -> one.substring(heading.length() + 2, one.length() - 1))
+        .findFirst()
+        .orElse("");
+  }
+
+  /** The only heading of another table that has the same text and unit, however they are spaced. */
+  public static Optional<String> spelledAlike(
+      String heading, List<String> headings, List<String> theirs) {
+    String name = folded(heading);
+    String unit = folded(unitCell(heading, headings));
+    List<String> alike = theirs.stream().filter(one -> folded(one).equals(name)).toList();
+    return alike.stream()
+        .filter(one -> alike.size() == 1 && !name.isEmpty())
+        .filter(one -> headings.stream().filter(own -> folded(own).equals(name)).count() == 1)
+        .filter(one -> folded(unitCell(one, theirs)).equals(unit))
+        .findFirst();
+  }
+
+  private static String folded(String heading) {
+    return heading.toLowerCase(Locale.ROOT).replace("°", "").replace(" ", "");
+  }
+
   /** Whether only the headings of its own file show which column a reference means. */
   public static boolean needsRank(String reference, List<String> headings) {
-    return POSITION.matcher(reference).find()
+    return isPositional(reference)
         || (!name(reference).equalsIgnoreCase(reference)
             && indexes(name(reference), headings).size() > 1);
   }

@@ -1,5 +1,6 @@
 package org.mesohub.format.table.mapping;
 
+import org.mesohub.format.SensorRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.mesohub.observation.VariableDictionary;
  */
 public record GivenUnits(List<String> ofTable, Map<String, String> byColumn) {
   public static final String KEY = "units";
+  public static final GivenUnits NONE = new GivenUnits(List.of(), Map.of());
 
   /** Wind has no metric unit, because m/s and km/h are both usual. */
   private static final Map<String, List<String>> SYSTEMS =
@@ -41,11 +43,10 @@ public record GivenUnits(List<String> ofTable, Map<String, String> byColumn) {
     Map<String, String> byColumn = new HashMap<>();
     for (MappingLine line : mapping.written()) {
       if (isLine(line)) {
-        String value = line.text().substring(line.key().length()).strip().substring(1).strip();
         if (line.columns().isEmpty()) {
-          ofTable.addAll(parse(value));
+          ofTable.addAll(parse(line.value()));
         } else {
-          byColumn.put(line.columns().get(0), value);
+          byColumn.put(line.columns().get(0), line.value());
         }
       }
     }
@@ -76,6 +77,21 @@ public record GivenUnits(List<String> ofTable, Map<String, String> byColumn) {
     List<String> system =
         SYSTEMS.get(word.toLowerCase(Locale.ROOT).replaceFirst("^(us|imperial)$", "english"));
     return system != null ? system : ColumnText.isUnit(word) ? List.of(word) : List.of();
+  }
+
+  /**
+   * The line for those units of the table that no record contradicts; may be empty. If the wind
+   * turned out to be in knots, the table's mph are no safe unit for a later gust.
+   */
+  public String borneOutBy(List<SensorRecord> records) {
+    List<String> kept = new ArrayList<>(ofTable);
+    for (SensorRecord record : records) {
+      Column column = record.untimed();
+      if (column != null && !unitOf(column).isEmpty() && !unitOf(column).equals(column.unit())) {
+        kept.removeIf(name -> !new GivenUnits(List.of(name), Map.of()).unitOf(column).isEmpty());
+      }
+    }
+    return kept.isEmpty() ? "" : KEY + " : " + String.join(", ", kept);
   }
 
   /** The code of the table's unit for a column of the dictionary; empty for none. */

@@ -207,20 +207,20 @@ final class MappingParser {
     String key = target.toLowerCase(Locale.ROOT);
     Matcher ofColumn = OF_COLUMN.matcher(target);
     if (ofColumn.matches()) {
-      return new MappingLine(line, key, List.of(ofColumn.group(2)), false);
+      return new MappingLine(line, key, source, List.of(ofColumn.group(2)), false);
     }
     if (key.equals("ignore")) {
-      return new MappingLine(line, key, Glob.alternatives(source), true);
+      return new MappingLine(line, key, source, Glob.alternatives(source), true);
     }
     boolean assigns =
         !isConstant
             && !SETTINGS.contains(key)
             && !RuleParser.NAMES.contains(key)
             && !VERDICT.matcher(key).matches();
-    return new MappingLine(line, key, assigns ? parts(source) : List.of(), assigns);
+    return new MappingLine(line, key, source, assigns ? parts(source) : List.of(), assigns);
   }
 
-  private static @Nullable Role role(String folded) {
+  static @Nullable Role role(String folded) {
     for (Role role : Role.values()) {
       if (role.name().equalsIgnoreCase(folded)) {
         return role;

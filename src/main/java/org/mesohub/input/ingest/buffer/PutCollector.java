@@ -131,7 +131,6 @@ public final class PutCollector implements RowSink {
   private final SpillWriter spills;
   private final Map<Column, Set<Column>> moves = new HashMap<>();
   private final Set<Question> questions = new LinkedHashSet<>();
-  private final Map<List<String>, String> answers = new HashMap<>();
   private final Fingerprint fingerprint = new Fingerprint();
   private final Map<String, String> variables = new HashMap<>();
   private final Set<TableSensors> sensors = new LinkedHashSet<>();
@@ -436,21 +435,6 @@ public final class PutCollector implements RowSink {
   }
 
   @Override
-  public void accepted(Question question) {
-    RowSink.super.accepted(question);
-    String setting =
-        switch (question.option()) {
-          case "mapping" -> "";
-          case "time-format" -> "timeFormat : ";
-          case "decimal", "zone" -> question.option() + " : ";
-          default -> null;
-        };
-    if (setting != null) {
-      answers.merge(question.headings(), setting + question.proposal(), (a, b) -> a + "\n" + b);
-    }
-  }
-
-  @Override
   public void stations(SensorRecords.TableKey table, Set<String> ids) {
     if (tableStations.size() < TABLES_MAX || tableStations.containsKey(table)) {
       Set<String> all = tableStations.computeIfAbsent(table, any -> new LinkedHashSet<>());
@@ -519,11 +503,6 @@ public final class PutCollector implements RowSink {
 
   public List<Question> questions() {
     return List.copyOf(questions);
-  }
-
-  /** The accepted proposals: mapping lines by the headings of their table. */
-  public Map<List<String>, String> answers() {
-    return Map.copyOf(answers);
   }
 
   /** Starts collecting {@link #variables}; call it before any input. */

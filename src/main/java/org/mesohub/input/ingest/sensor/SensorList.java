@@ -11,7 +11,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.settings.AnswerLines;
 import org.mesohub.api.settings.RecordedTable;
 import org.mesohub.api.settings.SensorStore;
 import org.mesohub.format.ColumnText;
@@ -127,7 +126,7 @@ record SensorList(
   private List<Row> ofField(RecordedTable field) {
     List<Row> rows = new ArrayList<>();
     List<FieldChanges.Change> changes = field.changes().changes();
-    SensorRecord answered = AnswerLines.sensors(field.answer()).stream().findFirst().orElse(null);
+    SensorRecord answered = field.answered().stream().findFirst().orElse(null);
     if (changes.stream()
         .anyMatch(one -> one.station().isEmpty() || one.station().equals(station))) {
       SensorRecord first = changes.get(0).sensor();

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.settings.AnswerLines;
 import org.mesohub.api.settings.RecordedTable;
 import org.mesohub.format.FieldChanges;
 import org.mesohub.format.SensorRecord;
@@ -116,7 +115,7 @@ final class StationCorrection {
   /** What a field means without any change. */
   static SensorRecord ofField(RecordedTable table, SensorRecord next) {
     BigDecimal scale =
-        AnswerLines.sensors(table.answer()).stream()
+        table.answered().stream()
             .findFirst()
             .map(SensorRecord::scale)
             .orElse(BigDecimal.ONE);

@@ -1,5 +1,8 @@
 package org.mesohub.input.ingest.session;
 
+import org.mesohub.proto.internal.v1.StoredSensors;
+import org.mesohub.format.table.mapping.ColumnOrigin;
+import org.mesohub.format.table.mapping.ColumnTable;
 import java.nio.charset.Charset;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -19,7 +22,6 @@ import org.mesohub.api.NetworkScope;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
-import org.mesohub.api.settings.AnswerLines;
 import org.mesohub.api.settings.CuratedReading;
 import org.mesohub.api.settings.PlacedRecords;
 import org.mesohub.api.settings.RecordedTable;
@@ -61,11 +63,10 @@ public final class PutAnswers {
   private final PutCollector collector;
   private final FileNames names;
 
-  /** With the contradictions that are confirmed for each. */
-  private final Map<Table, Set<String>> tables = new LinkedHashMap<>();
+  /** Those whose answers the put is to remember. */
+  private final Map<Table, TableRecall> tables = new LinkedHashMap<>();
 
   private final Map<SensorRecords.TableKey, TableRecall> recalls = new HashMap<>();
-  private @Nullable TableRecall current;
 
   /** Whether a reader has asked for answers, and so has used those for every table. */
   private boolean wasAsked;
@@ -81,7 +82,7 @@ public final class PutAnswers {
   /** The put's view of the node's answers. */
   public Answers within(Answers all) {
     NetworkScope scope = options.scope();
-    return all.withLines(
+    return all.withLines(ColumnOrigin.REMEMBERED,
             (network, headings) -> store.permits(scope, network) ? lines(network, headings) : "")
         .withStored(
             (of, column) -> store.permits(scope, of.network()) && all.stored().test(of, column))
@@ -93,11 +94,9 @@ public final class PutAnswers {
             new SensorRecords() {
               @Override
               public Recall table(TableKey key) {
-                current =
-                    key.headings().size() > 1 && store.permits(scope, key.network())
-                        ? recalled(key, all)
-                        : null;
-                return current == null ? Recall.NONE : current;
+                return key.headings().size() > 1 && store.permits(scope, key.network())
+                    ? recalled(key, all)
+                    : Recall.NONE;
               }
 
               @Override
@@ -134,18 +133,29 @@ public final class PutAnswers {
 
   private String lines(String network, List<String> headings) {
     wasAsked = true;
-    if (current != null && current.key().headings().equals(headings)) {
-      return current.used();
+    RememberedAnswer answer = store.find(network, headings).orElse(null);
+    if (answer == null) {
+      return store.lines(network, headings);
     }
-    return headings.isEmpty()
-        ? store.lines(network, headings)
-        : store.find(network, headings).map(answer -> applicable(answer, headings, "")).orElse("");
+    if (headings.size() == 1) {
+      collector.note(PutCode.ANSWER_USED.of(answer.getId()));
+    }
+    String zone =
+        new RecordedTable(answer, StoredSensors.getDefaultInstance(), store.records().current(network))
+            .zone(station())
+            .map(id -> "\nzone : " + id)
+            .orElse("");
+    return String.join("\n", answer.getLinesList()) + zone;
+  }
+
+  private String station() {
+    return options.hints().settings().station();
   }
 
   private TableRecall recalled(SensorRecords.TableKey key, Answers all) {
     TableRecall recall = recalls.get(key);
     if (recall == null) {
-      recall = recall(key, all);
+      recall = new TableRecall(key, store, all, station(), options.answering().review(), this::read);
       if (recalls.size() < RECALLS_MAX) {
         recalls.put(key, recall);
       }
@@ -153,121 +163,25 @@ public final class PutAnswers {
     return recall;
   }
 
-  private TableRecall recall(SensorRecords.TableKey key, Answers all) {
-    SensorStore records = store.records();
-    List<String> headings = key.headings();
-    List<String> stations =
-        key.stations().stream().map(records.current(key.network())).distinct().toList();
-    RememberedAnswer answer = store.find(key.network(), headings).orElse(null);
-    RecordedTable table = records.continued(key).orElse(null);
-    var choice = new RecordChoice(key, stations, all);
-    if (table != null) {
-      choice.add(table);
-    }
-    if (answer == null) {
-      records
-          .answered(key)
-          .ifPresent(similar -> choice.addAnswer(similar.answer(), zone(similar.answer())));
-    }
-    var curated = new CuratedReading(key, table, choice.sensors, records.fields(key.network()));
-    String set =
-        curated.sensors().stream()
-            .filter(one -> one.basis() == SensorRecord.Basis.SET)
-            .map(one -> "ignore : " + one.heading())
-            .collect(Collectors.joining("\n"));
-    Set<String> confirmed =
-        new LinkedHashSet<>(answer == null ? List.of() : answer.getConfirmedList());
+  /** Says how much of its remembered answer a table is read by. */
+  private void read(TableRecall recall) {
     if (options.answering().remember() && tables.size() <= TABLES_MAX) {
-      tables.put(new Table(key.network(), headings), confirmed);
+      tables.put(new Table(recall.key.network(), recall.key.headings()), recall);
     }
-    List<RecordedTable> others =
-        records.tables(key.network()).stream()
-            .filter(one ->
-                !one.isField()
-                    && (answer == null || !one.id().equals(answer.getId()))
-                    && (table == null
-                        || !one.id().equals(table.id())
-                        || one.answer().getLinesCount() > 0))
-            .toList();
-    Set<String> reviewed =
-        Stream.concat(
-                table == null || choice.isFresh || !choice.borrowed.isEmpty()
-                    ? Stream.empty()
-                    : table.history(stations).stream().map(SensorRecord::heading),
-                answer == null ? Stream.empty() : headings.stream())
-            .map(name -> name.toLowerCase(Locale.ROOT))
-            .collect(Collectors.toSet());
-    return new TableRecall(
-        key,
-        stations,
-        choice,
-        new PlacedRecords(
-            curated,
-            table == null ? headings : table.answer().getHeadingsList(),
-            headings,
-            choice::isStored),
-        answer == null ? "" : applicable(answer, headings, set),
-        stated(headings),
-        confirmed,
-        others,
-        reviewed,
-        options.answering().review());
-  }
-
-  /**
-   * @param set lines for the columns that a curator has changed, which go before the answer
-   */
-  private String applicable(RememberedAnswer answer, List<String> headings, String set) {
-    List<String> remembered = AnswerLines.unaffected(answer.getLinesList(), set, headings);
-    List<String> lines = new ArrayList<>(remembered);
-    String zone = zone(answer);
-    if (zone != null) {
-      lines.add("zone : " + zone);
+    ColumnTable columns = recall.columns;
+    if (recall.answer != null && columns.entries().anyMatch(one -> one.origin() == ColumnOrigin.REMEMBERED)) {
+      collector.note(PutCode.ANSWER_USED.of(recall.answer.getId()));
     }
-    // Readers of senders have mappings of their own form, and rank them above a field's answer.
-    for (String own : headings.size() == 1 ? List.<String>of() : stated(headings)) {
-      lines = AnswerLines.unaffected(lines, own, headings);
-    }
-    for (String line : remembered) {
-      if (line.matches("(?i)scale\\s.*")
-          && !lines.contains(line)
-          && stated(headings).stream().flatMap(String::lines).noneMatch(line::equals)) {
-        collector.warn(
-            "the remembered '%s' was not applied, because the put has its own line for that column; add it if it still holds"
-                .formatted(line));
-      }
-    }
-    if (!lines.isEmpty()) {
-      collector.note(PutCode.ANSWER_USED.of(answer.getId()));
-    }
-    return String.join("\n", lines);
-  }
-
-  /** The remembered zone of the put's station, by its current and former ids; null for none. */
-  private @Nullable String zone(RememberedAnswer answer) {
-    String station = options.hints().settings().station();
-    UnaryOperator<String> current = store.records().current(answer.getNetwork());
-    var zones = new HashMap<>(answer.getZonesMap());
-    zones
-        .keySet()
-        .removeIf(id -> station.isEmpty() || !current.apply(id).equals(current.apply(station)));
-    // Stations that were joined may disagree.
-    return Set.copyOf(zones.values()).size() == 1
-        ? zones.values().iterator().next()
-        : zones.get(station);
-  }
-
-  /** What the put says about a table, as mappings in rising precedence. */
-  private List<String> stated(List<String> headings) {
-    ReadSettings settings = options.hints().settings();
-    ZoneId zone = options.hints().zone();
-    String mapping = options.hints().mapping();
-    return List.of(
-        options.answering().lines(headings),
-        mapping.isEmpty() || ColumnMapping.parse(mapping).describesColumns() ? "" : mapping,
-        settings.timeFormat().isEmpty() ? "" : "timeFormat : " + settings.timeFormat(),
-        settings.decimal().isEmpty() ? "" : "decimal : " + settings.decimal(),
-        zone == null ? "" : "zone : " + zone.getId());
+    columns
+        .replaced()
+        .filter(one -> one.origin() == ColumnOrigin.REMEMBERED && one.line().kind().equals("scale"))
+        .map(ColumnTable.Entry::line)
+        .filter(line -> columns.entries().noneMatch(one -> one.line().text().equals(line.text())))
+        .filter(line -> !columns.settles(line.columns().getFirst(), ColumnOrigin.CURATOR::equals))
+        .forEach(line ->
+            collector.warn(
+                "the remembered '%s' was not applied, because the put has its own line for that column; add it if it still holds"
+                    .formatted(line.text())));
   }
 
   /**
@@ -278,8 +192,8 @@ public final class PutAnswers {
     // Put ids ascend with time.
     return recalls.values().stream()
         .anyMatch(recall ->
-            store.records().continued(recall.key()).stream()
-                .flatMap(table -> table.corrections(recall.stations()))
+            store.records().continued(recall.key).stream()
+                .flatMap(table -> table.corrections(recall.stations))
                 .anyMatch(id -> id.compareTo(put.putId()) > 0));
   }
 
@@ -310,15 +224,14 @@ public final class PutAnswers {
       TableRecall recall = recalls.get(table.table());
       if (recall != null
           && !networks.isEmpty()
-          && store.permits(NetworkScope.of(networks), recall.key().network())) {
+          && store.permits(NetworkScope.of(networks), recall.key.network())) {
         for (Notice notice :
             new PutRecording(
                     store.records(),
                     options,
                     recall,
                     table,
-                    collector.stationsOf(table.table()),
-                    collector.answers())
+                    collector.stationsOf(table.table()))
                 .run(outcome, collector.storesMeanings())) {
           findings = findings.with(notice);
         }
@@ -385,7 +298,7 @@ public final class PutAnswers {
     if (tables.isEmpty()) {
       return findings.with(PutCode.NOTHING_TO_REMEMBER.of());
     }
-    for (Table table : tables.keySet()) {
+    for (TableRecall table : tables.values()) {
       try {
         findings = remember(table, putId, findings);
       } catch (RuntimeException e) {
@@ -399,27 +312,20 @@ public final class PutAnswers {
     return findings;
   }
 
-  private PutFindings remember(Table table, String putId, PutFindings findings) {
-    List<String> all = AnswerLines.merged(List.of(), acceptedEarlier(table), table.headings);
-    all =
-        AnswerLines.merged(
-            all, collector.answers().getOrDefault(table.headings, ""), table.headings);
-    for (String own : stated(table.headings)) {
-      all = AnswerLines.merged(all, own, table.headings);
-    }
-    String station = options.hints().settings().station();
+  private PutFindings remember(TableRecall recall, String putId, PutFindings findings) {
+    var table = new Table(recall.key.network(), recall.key.headings());
+    String station = station();
+    boolean isZoneComplete = recall.columns.isZoneComplete();
     Map<String, String> zones = Map.of();
-    boolean isZoneComplete =
-        all.stream().noneMatch(line -> line.matches("(?i)(clock|zone before).*"));
     var kept = new ArrayList<String>();
-    for (MappingLine line : AnswerLines.of(String.join("\n", all))) {
-      if (AnswerLines.isReusable(line)) {
+    for (MappingLine line :
+        recall.columns.entries().filter(this::isToRemember).map(ColumnTable.Entry::line).toList()) {
+      boolean isZone = line.key().equals("zone") && isZoneComplete;
+      if (line.isReusable()) {
         kept.add(line.text());
-      } else if (line.key().equals("zone") && !station.isEmpty() && isZoneComplete) {
-        zones = Map.of(station, line.text().split("[:=]", 2)[1].strip());
-      } else if (!GivenUnits.isLine(line)
-          && !line.key().equals("encoding")
-          && !(line.key().equals("zone") && isZoneComplete)) {
+      } else if (isZone && !station.isEmpty()) {
+        zones = Map.of(station, line.value());
+      } else if (!isZone && !GivenUnits.isLine(line) && !line.key().equals("encoding")) {
         findings = findings.with(PutCode.LINE_NOT_REMEMBERED.of(line.text()));
       }
     }
@@ -433,7 +339,7 @@ public final class PutAnswers {
             table.headings,
             String.join("\n", kept),
             zones,
-            tables.getOrDefault(table, Set.of()),
+            recall.confirmed,
             putId);
     replaced.removeAll(store.lines(table.network, table.headings).lines().toList());
     if (!replaced.isEmpty()) {
@@ -448,16 +354,12 @@ public final class PutAnswers {
                     zones.isEmpty() ? "" : "; the zone only with --station " + station)));
   }
 
-  /** What an earlier put has accepted for a table, so that this one had no proposal to accept. */
-  private String acceptedEarlier(Table table) {
-    return collector.sensors().stream()
-        .filter(read ->
-            options.answering().mode() == Answers.Mode.ACCEPT
-                && read.table().headings().equals(table.headings))
-        .limit(1)
-        .flatMap(read -> read.recalled().stream())
-        .filter(one -> one.basis() == SensorRecord.Basis.ASSUMED)
-        .map(one -> Target.lines(one, one.heading()))
-        .collect(Collectors.joining("\n"));
+  /** What the put says, and what an earlier one has accepted, so that this one had no proposal. */
+  private boolean isToRemember(ColumnTable.Entry entry) {
+    SensorRecord record = entry.record();
+    return !entry.origin().isEarlier()
+        || (record != null
+            && record.basis() == SensorRecord.Basis.ASSUMED
+            && options.answering().mode() == Answers.Mode.ACCEPT);
   }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.session;
 
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -11,7 +12,6 @@ import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
-import org.mesohub.api.settings.AnswerLines;
 import org.mesohub.api.settings.RecordedTable;
 import org.mesohub.api.settings.SensorStore;
 import org.mesohub.api.settings.TableRecording;
@@ -29,59 +29,44 @@ import org.mesohub.query.local.ApiErrors;
  * Records one table of a put, and says which records it was read by.
  *
  * @param stations those of all its rows, as they name them
- * @param accepted the proposals that the put took, by the headings of their table
  */
 record PutRecording(
     SensorStore store,
     PutOptions options,
     TableRecall recall,
     TableSensors table,
-    Set<String> stations,
-    Map<List<String>, String> accepted) {
+    Set<String> stations) {
   private static final int NAMED_MAX = 12;
 
   /** Blocks. A failure is a warning, because the rows are stored. */
   List<Notice> run(PutOutcome outcome, boolean hasMeanings) {
     List<String> headings = table.table().headings();
-    String taken = accepted.getOrDefault(headings, "");
-    List<String> lines = recall.used().lines().toList();
-    for (String own : Stream.concat(taken.lines(), recall.stated().stream()).toList()) {
-      lines = own.isBlank() ? lines : AnswerLines.merged(lines, own, headings);
-    }
-    Map<String, String> settings = AnswerLines.settings(String.join("\n", lines));
+    Map<String, String> settings = recall.columns.lastingSettings(origin -> origin != ColumnOrigin.RECORD);
     Map<String, String> recalled = new TreeMap<>(recall.settings());
     recalled.keySet().removeIf(subject -> subject.startsWith("#") || settings.containsKey(subject));
     List<Notice> notices = used(recalled.values());
-    Optional<RecordedTable> recorded = store.continued(recall.key());
+    Optional<RecordedTable> recorded = store.continued(recall.key);
     if (recorded
-        .filter(one -> recall.stations().stream().anyMatch(one::joinsDifferentRecords))
+        .filter(one -> recall.stations.stream().anyMatch(one::joinsDifferentRecords))
         .isPresent()) {
       notices.add(PutCode.RECORDS_JOINED.of());
     }
-    List<SensorRecord> sensors =
-        table.sensors().stream()
-            .map(one ->
-                one.basis() == Basis.ANSWERED
-                        && !taken.isEmpty()
-                        && AnswerLines.settles(taken, one.heading(), headings)
-                    ? one.withBasis(Basis.ASSUMED, one.isProvisional())
-                    : one)
-            .toList();
+    List<SensorRecord> sensors = table.sensors();
     if (!table.table().profile().isEmpty()) {
       // A profile defines its columns, and only the sender can tell its tables' stations apart.
-      if (recall.stations().contains("")
+      if (recall.stations.contains("")
           || (settings.isEmpty()
-              && !recall.choice().isListed
+              && !recall.isListed
               && sensors.stream().noneMatch(one -> one.basis().decides()))) {
         return notices;
       }
     }
     // With other headings, the put may begin a table of its own.
     boolean mayDepart = recorded.filter(one -> !one.hasHeadings(headings)).isPresent();
-    if (!recall.choice().isListed || mayDepart) {
+    if (!recall.isListed || mayDepart) {
       recalled.forEach(settings::putIfAbsent);
     }
-    if (recall.choice().isListed && mayDepart) {
+    if (recall.isListed && mayDepart) {
       Stream.of(Recall.DATE_ORDER, Recall.ENCODING)
           .filter(recall.settings()::containsKey)
           .forEach(subject -> settings.put(subject, recall.settings().get(subject)));
@@ -91,22 +76,22 @@ record PutRecording(
         stations.stream()
             .map(store.current(table.table().network()))
             .distinct()
-            .filter(id -> !recall.stations().contains(id) && !recall.stations().contains(""))
+            .filter(id -> !recall.stations.contains(id))
             .toList();
     var put =
         new TableRecording.Put(
             table.table(),
             PutAnswers.revertibleId(outcome),
             options.source(),
-            recall.stations(),
+            recall.stations,
             further,
-            outcome.stations() > recall.stations().size() + further.size(),
+            outcome.stations() > recall.stations.size() + further.size(),
             sensors,
             settings,
-            recall.choice().isFresh,
+            recall.isFresh,
             options.answering().remember(),
             hasMeanings,
-            recall.choice()::isStored);
+            recall::isStored);
     notices.addAll(overruled(sensors));
     try {
       notices.addAll(store.record(put, options.dryRun() || !outcome.takenBy().isEmpty()));
@@ -139,14 +124,13 @@ record PutRecording(
   }
 
   private List<Notice> used(Collection<String> settings) {
-    RecordChoice choice = recall.choice();
-    boolean areBorrowed = !choice.isListed && choice.isOfOthers;
+    boolean areBorrowed = recall.borrowsSettings;
     List<String> own = new ArrayList<>(areBorrowed ? List.of() : settings);
     List<String> borrowed = new ArrayList<>(areBorrowed ? settings : List.of());
-    for (SensorRecord sensor : table.recalled()) {
+    for (SensorRecord sensor : recall.columns.records().values()) {
       if ((sensor.basis() != Basis.DETECTED || sensor.isScaled())
           && recall.sensors().stream().anyMatch(sensor::agreesWith)) {
-        (choice.borrowed.stream().anyMatch(sensor::agreesWith) ? borrowed : own)
+        (recall.borrowed.stream().anyMatch(sensor::agreesWith) ? borrowed : own)
             .add("'" + sensor.heading() + "' as " + ColumnText.everyday(sensor));
       }
     }

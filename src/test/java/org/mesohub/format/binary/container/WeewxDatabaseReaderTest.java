@@ -3,6 +3,7 @@ package org.mesohub.format.binary.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -144,7 +145,7 @@ class WeewxDatabaseReaderTest {
     assertThat(input.ask().questions()).hasSize(1);
     assertThat(input.accept().rows().get(0)).endsWith("ET[mm]=0.1");
     var inches =
-        input.answers().withLines((network, names) -> names.contains("time") ? "" : "ET[in] = ET");
+        input.answers().withLines(ColumnOrigin.ANSWER, (network, names) -> names.contains("time") ? "" : "ET[in] = ET");
     assertThat(new TextInput(input.text(), input.hints(), inches).rows().get(0))
         .endsWith("ET[mm]=0.1");
     assertThat(input.mapping("columns : detected", "ET[in] = ET").read().warnings)

@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.columns;
 
+import org.mesohub.format.table.mapping.SensorNumbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.columns;
 
+import org.mesohub.format.table.mapping.SensorNumbers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

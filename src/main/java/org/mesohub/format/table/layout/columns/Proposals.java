@@ -46,11 +46,6 @@ public final class Proposals {
     this.headings = headings;
   }
 
-  /** The mapping lines that answer earlier questions; their columns need no decision. */
-  public String answered() {
-    return answers.lines(network, headings);
-  }
-
   /**
    * Whether a column is read as its meaning says. If not, it stays {@link Meaning#former}, and a
    * question is added unless the column is the sender's own.

@@ -176,7 +176,7 @@ public enum RowPeriod {
   private static boolean isAtMidnights(Table table, TimeColumns times, List<Heading> values) {
     int index = times.indexes().get(0);
     boolean wasDaily =
-        table.context().recalled.values().stream()
+        table.context().columns.records().values().stream()
             .anyMatch(one -> one.tableSeconds() == DAY.seconds);
     return times.indexes().size() == 1
         && table.rows().stream()

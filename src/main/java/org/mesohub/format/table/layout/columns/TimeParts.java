@@ -193,8 +193,7 @@ record TimeParts(Table table) {
 
   private boolean isStored(int index) {
     Column own = ColumnGuess.unknown(table.heading(index)).column();
-    var owner = SeriesOwner.of(table);
-    return table.context().options().answers().isStored(owner.network(), owner.station(), own);
+    return table.context().isStored.test(own);
   }
 
   /** HR is also the relative humidity, and a daily row may state its time of observation. */

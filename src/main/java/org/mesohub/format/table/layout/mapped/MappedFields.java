@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.mapped;
 
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
@@ -176,9 +177,7 @@ final class MappedFields {
       report(planned);
       return usual;
     }
-    boolean isMapped =
-        given.isStated(index, reference)
-            && (!given.isAnswered(index) || context.recall().isOverruled(reference));
+    boolean isMapped = context.columns.settles(reference, ColumnOrigin::isSender);
     FieldChanges changes =
         isMapped ? FieldChanges.NONE : context.recall().changes().of(reference, column);
     Integer unitIndex = isMapped || scale != null ? null : given.unitColumns.get(index);

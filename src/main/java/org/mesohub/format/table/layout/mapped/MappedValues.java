@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.mapped;
 
+import org.mesohub.format.table.mapping.SensorNumbers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +15,6 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
-import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;
 import org.mesohub.format.table.mapping.Target;

@@ -1,5 +1,14 @@
 package org.mesohub.format.table.layout.mapped;
 
+import java.util.LinkedHashMap;
+import org.mesohub.format.table.heading.UnitNames;
+import org.mesohub.format.table.layout.columns.StationColumn;
+import org.mesohub.format.table.TableSettings;
+import org.mesohub.format.SourceHints;
+import org.mesohub.format.Recall;
+import org.mesohub.format.table.mapping.ColumnOrigin;
+import org.mesohub.format.table.mapping.ColumnTable;
+import org.mesohub.format.table.mapping.SensorNumbers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -15,14 +24,12 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Answers;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.SensorRecord;
-import org.mesohub.format.SensorRecords;
+import org.mesohub.format.SensorRecords.TableKey;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableContext;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.layout.columns.ColumnUses;
 import org.mesohub.format.table.layout.columns.Proposals;
-import org.mesohub.format.table.layout.columns.SensorNumbers;
-import org.mesohub.format.table.layout.columns.SeriesOwner;
 import org.mesohub.format.table.layout.columns.StatedUnit;
 import org.mesohub.format.table.layout.columns.UnitColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
@@ -33,8 +40,8 @@ import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
 
 /**
- * The lines of a mapping with {@code columns : detected}, resolved against a table. They replace
- * the detection for the columns that they name; any other mapping names none.
+ * Writes the {@link ColumnTable} of a table, and resolves it against its cells. What that says
+ * replaces detection for the columns that it names.
  */
 public final class MappingOverrides {
   /** Lines that say nothing about the rows. */
@@ -42,7 +49,7 @@ public final class MappingOverrides {
       Set.of("columns", "name", "state", "country", "status", "timezone");
 
   private final Table table;
-  private final ColumnMapping given;
+  private final ColumnTable columns;
   public final ColumnMapping mapping;
   private final Map<Integer, Column> targets = new HashMap<>();
   private final Set<Integer> ignored = new HashSet<>();
@@ -50,7 +57,7 @@ public final class MappingOverrides {
 
   public final Proposals proposals;
 
-  final SensorRecords.TableKey key;
+  final TableKey key;
 
   /** By the position of a column, that of the column with its unit. */
   final Map<Integer, Integer> unitColumns;
@@ -65,29 +72,35 @@ public final class MappingOverrides {
    */
   public MappingOverrides(Table table, ColumnMapping given, String profile, String station) {
     this.table = table;
-    this.given = given;
     this.unitColumns = UnitColumns.of(table);
     TableContext context = table.context();
     Answers answers = context.options().answers();
-    SeriesOwner owner =
-        SeriesOwner.of(
-            table,
-            key(Role.NETWORK, table.indexOfKey(KeyHeadings.NETWORK)),
-            key(Role.STATION, -1),
-            station);
-    List<String> signature = table.signature();
-    this.key = new SensorRecords.TableKey(owner.network(), owner.stations(), signature, profile);
+    SourceHints hints = context.options().hints();
+    this.key = key(given, profile, station);
     context.recall(answers.records().table(key));
+    this.columns =
+        new ColumnTable(table.names())
+            .write(given)
+            .option("timeFormat", hints.settings().timeFormat())
+            .option("decimal", hints.settings().decimal())
+            .option("zone", hints.zone() == null ? "" : hints.zone().getId());
+    for (ColumnOrigin origin : Answers.ORIGINS) {
+      columns.write(origin, answers.given().of(origin, key.network(), key.headings()));
+    }
+    writeRecords(context.recall());
+    // Where the rows name their stations, a series may be running at any station of the network.
+    String own = context.settings().station();
     this.proposals =
-        new Proposals(answers, context.sink(), owner.network(), owner.station(), signature);
-    String answered = proposals.answered();
-    ColumnMapping stated = answered.isBlank() ? given : merged(answered);
-    GivenUnits own = GivenUnits.of(stated);
-    var recalled =
-        new RecalledLines(table, context.recall(), stated, index -> statedUnit(index, own));
-    context.recalled = recalled.sensors;
-    this.mapping =
-        recalled.text().isEmpty() ? stated : merged((recalled.text() + "\n" + answered).strip());
+        new Proposals(
+            answers,
+            context.sink(),
+            key.network(),
+            key.stations().contains(own) ? own : "",
+            key.headings());
+    context.columns = columns;
+    context.isStored = proposals::isStored;
+    context.recall().readBy(columns);
+    this.mapping = columns.mapping();
     this.units = GivenUnits.of(mapping);
     applySettings(mapping, context);
     mapping
@@ -111,10 +124,95 @@ public final class MappingOverrides {
     mapping.filters().keySet().forEach(this::index);
   }
 
-  /** The first column that the sender names for a role. */
-  private int key(Role role, int otherwise) {
+  /** The network of the first row, and the stations of the first rows. */
+  private TableKey key(ColumnMapping given, String profile, String titled) {
+    TableSettings settings = table.context().settings();
+    int networks = first(given, Role.NETWORK, table.indexOfKey(KeyHeadings.NETWORK));
+    int ids = first(given, Role.STATION, StationColumn.of(table, index -> true));
+    String network =
+        Stream.of(
+                networks < 0 || table.rows().isEmpty() ? "" : table.rows().get(0).cell(networks),
+                settings.network())
+            .filter(name -> !name.isEmpty())
+            .findFirst()
+            .orElse(table.context().options().defaultNetwork());
+    List<String> stations =
+        (ids < 0 || !titled.isEmpty() ? List.<String>of() : table.values(ids))
+            .stream().filter(id -> !id.isEmpty()).distinct().limit(TableKey.STATIONS_MAX).toList();
+    return new TableKey(
+        network,
+        stations.isEmpty() ? List.of(titled.isEmpty() ? settings.station() : titled) : stations,
+        table.signature(),
+        profile);
+  }
+
+  /** The first column that a mapping names for a role. */
+  private int first(ColumnMapping given, Role role, int otherwise) {
     List<String> stated = given.roles().get(role);
     return stated == null ? otherwise : References.findExact(table, stated.get(0));
+  }
+
+  /** Adds the records whose columns the table has, each in the unit that the put or a cell gives. */
+  private void writeRecords(Recall recall) {
+    GivenUnits given = recall.sensors().isEmpty() ? GivenUnits.NONE : GivenUnits.of(columns.mapping());
+    var uses = new ColumnUses(table);
+    uses.allowJoinedNames();
+    Map<String, SensorRecord> present = new LinkedHashMap<>();
+    for (SensorRecord recorded : recall.sensors()) {
+      int index = recorded.isName() ? -1 : References.findExact(table, recorded.heading());
+      if (recorded.isName()) {
+        present.put(recorded.heading(), recorded);
+      } else if (index >= 0 && table.unit(index).equalsIgnoreCase(recorded.unitCell())) {
+        SensorRecord sensor = inGivenUnit(recorded, index, given);
+        // What detection has settled, it can settle again with the new unit.
+        if (sensor.equals(recorded) || recorded.basis() != SensorRecord.Basis.DETECTED) {
+          present.put(uses.reference(index), sensor);
+        }
+      }
+    }
+    recall
+        .settings()
+        .forEach((subject, line) -> {
+          if (subject.equals(GivenUnits.KEY)) {
+            columns.write(ColumnOrigin.RECORD, GivenUnits.of(ColumnTable.parse(line)).borneOutBy(recall.sensors()));
+          } else if (!subject.startsWith("#") && hasColumnsOf(line, present.keySet())) {
+            columns.write(ColumnOrigin.RECORD, line);
+          }
+        });
+    present.forEach((reference, sensor) -> columns.write(sensor, reference));
+  }
+
+  private SensorRecord inGivenUnit(SensorRecord recorded, int index, GivenUnits given) {
+    Column column = recorded.untimed();
+    if (column == null) {
+      return recorded;
+    }
+    String unit = UnitNames.code(statedUnit(index, given), column.unit()).orElse("");
+    boolean isOpen =
+        unit.isEmpty() && !given.ofTable().isEmpty() && !StatedUnit.of(table, index).confirms(column);
+    return recorded.inUnit(isOpen ? given.unitOf(column) : unit);
+  }
+
+  private boolean hasColumnsOf(String setting, Set<String> names) {
+    return ColumnTable.parse(setting).written().stream()
+        .flatMap(line -> line.columns().stream())
+        .allMatch(name ->
+            name.equals(ColumnMapping.WILDCARD)
+                || References.find(table, name) >= 0
+                || names.contains(name));
+  }
+
+  /** The unit that the put gives to one column; may be empty. */
+  String givenUnit(int index) {
+    return givenUnit(index, units);
+  }
+
+  private String givenUnit(int index, GivenUnits given) {
+    return given.byColumn().entrySet().stream()
+        .filter(line -> References.findExact(table, line.getKey()) == index)
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElse("");
   }
 
   /** The unit that the put, or the rows, give a column besides its heading; may be empty. */
@@ -123,10 +221,9 @@ public final class MappingOverrides {
   }
 
   private String statedUnit(int index, GivenUnits given) {
-    for (Map.Entry<String, String> line : given.byColumn().entrySet()) {
-      if (References.findExact(table, line.getKey()) == index) {
-        return line.getValue();
-      }
+    String own = givenUnit(index, given);
+    if (!own.isEmpty()) {
+      return own;
     }
     Integer beside = unitColumns.get(index);
     return beside == null
@@ -136,86 +233,13 @@ public final class MappingOverrides {
 
   /** The record by which a column or name is read; null for none. */
   public @Nullable SensorRecord recalled(String reference) {
-    return table.context().recalled.get(reference);
+    return columns.record(reference);
   }
 
   /** Whether a column is read as detection has settled it in an earlier file. */
   public boolean wasDetected(String reference) {
     SensorRecord sensor = recalled(reference);
     return sensor != null && sensor.basis() == SensorRecord.Basis.DETECTED;
-  }
-
-  /** An answer yields to the sender's line, or a later answer, for the same setting or column. */
-  private ColumnMapping merged(String answered) {
-    List<MappingLine> lines = new ArrayList<>(given.written());
-    List<Target> variables = new ArrayList<>();
-    Set<String> settled = new HashSet<>();
-    lines.stream().filter(MappingLine::assigns).forEach(line -> settled.addAll(positions(line)));
-    List<ColumnMapping> answers =
-        answered
-            .lines()
-            .map(text -> ColumnMapping.parse(ColumnUses.DETECTED + "\n" + text))
-            .toList();
-    Set<String> targeted = new HashSet<>();
-    for (int i = answers.size() - 1; i >= 0; i--) {
-      ColumnMapping answer = answers.get(i);
-      MappingLine line = lastLine(answer);
-      List<String> columns = answer.filters().isEmpty() ? positions(line) : List.of();
-      // A scale belongs to a later variable, unless that replaces an earlier one.
-      boolean precedesVariable =
-          !line.assigns()
-              && !Collections.disjoint(columns, targeted)
-              && answers.subList(0, i).stream()
-                  .map(MappingOverrides::lastLine)
-                  .filter(MappingLine::assigns)
-                  .allMatch(earlier -> Collections.disjoint(positions(earlier), columns));
-      if ((!precedesVariable && !Collections.disjoint(columns, settled))
-          || (!answer.targets().isEmpty() && settled.containsAll(line.columns()))) {
-        continue;
-      }
-      if (!answer.targets().isEmpty()) {
-        variables.addAll(0, answer.targets());
-        targeted.addAll(columns);
-      } else if (line.key().equals("ignore")
-          || lines.stream().noneMatch(other -> other.key().equals(line.key()))) {
-        lines.add(line);
-      } else {
-        continue;
-      }
-      if (line.assigns()) {
-        // Patterns such as T_* and T_max_* overlap, and each has its own answer.
-        boolean isPattern = !answer.targets().isEmpty() && columns.size() > 1;
-        settled.addAll(isPattern ? line.columns() : columns);
-      }
-    }
-    // The sender's own targets keep their sensors.
-    var sensors = new SensorNumbers();
-    given.values().values().forEach(sensors::distinct);
-    if (!given.values().isEmpty()) {
-      variables.replaceAll(target -> target.with(sensors.distinct(target.column())));
-    }
-    return ColumnMapping.parse(
-        lines.stream()
-            .map(MappingLine::text)
-            .collect(Collectors.joining("\n", ColumnUses.DETECTED + "\n", "")),
-        variables);
-  }
-
-  private static MappingLine lastLine(ColumnMapping answer) {
-    return answer.written().getLast();
-  }
-
-  /** The columns of a line by position; a name in a long table stays as it is. */
-  private List<String> positions(MappingLine line) {
-    if (line.key().equals("station") && line.columns().contains(ColumnMapping.WILDCARD)) {
-      return List.of();
-    }
-    List<String> found =
-        line.columns().stream()
-            .flatMap(name -> References.findAll(table, name).stream())
-            .map(index -> "$" + (index + 1))
-            .toList();
-    return found.isEmpty() ? line.columns() : found;
   }
 
   static void applySettings(ColumnMapping mapping, TableContext context) {
@@ -289,15 +313,12 @@ public final class MappingOverrides {
 
   /** Whether a column's target comes from an answer, and not from the sender's mapping. */
   public boolean isAnswered(int index) {
-    return targets.containsKey(index)
-        && given.values().keySet().stream()
-            .noneMatch(name -> References.findExact(table, name) == index);
+    return targets.containsKey(index) && !columns.settles("$0" + (index + 1), ColumnOrigin.MAPPING::equals);
   }
 
-  /** Whether the put's own mapping or answers, rather than a record, name a column. */
-  boolean isStated(int index, String reference) {
-    return recalled(reference) == null
-        && (mapping.values().containsKey(reference) || targets.containsKey(index));
+  /** What gives a column or name its use; null if detection does. */
+  ColumnTable.@Nullable Entry use(int index, String reference) {
+    return columns.use(index < 0 ? reference : "$0" + (index + 1));
   }
 
   /** The target of a variable of a long or wide table. */

@@ -1,5 +1,7 @@
 package org.mesohub.format.table.layout.mapped;
 
+import org.mesohub.format.table.mapping.ColumnTable;
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,8 +70,7 @@ public final class ReadSensors {
             new TableSensors(
                 overrides.key,
                 sensors,
-                Map.copyOf(context.shown),
-                List.copyOf(context.recalled.values())));
+                Map.copyOf(context.shown)));
   }
 
   private SensorRecord sensor(
@@ -87,17 +88,17 @@ public final class ReadSensors {
             .getOrDefault(reference, planned.scales().getOrDefault(reference, BigDecimal.ONE)),
         seconds,
         basis,
-        basis.decides() && column != null && index >= 0 && isProvisional(index, column, basis),
+        basis.decides() && column != null && index >= 0 && isProvisional(index, column, basis == Basis.ANSWERED && overrides.use(index, reference) != null),
         null);
   }
 
   private Basis basis(String reference, int index, @Nullable Column column) {
-    SensorRecord recalled = overrides.recalled(reference);
-    if (recalled != null) {
-      return recalled.basis();
+    ColumnTable.Entry use = overrides.use(index, reference);
+    if (use != null && use.record() != null) {
+      return use.record().basis();
     }
-    if (column == null || overrides.isStated(index, reference)) {
-      return Basis.ANSWERED;
+    if (use != null || column == null) {
+      return use != null && use.origin() == ColumnOrigin.ACCEPTED ? Basis.ASSUMED : Basis.ANSWERED;
     }
     if (VariableDictionary.variable(column.variable()).isEmpty()
         || column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT)
@@ -112,14 +113,14 @@ public final class ReadSensors {
             || !overrides.key.profile().isEmpty()
             || found.defined.contains(index)
         ? Basis.DEFINED
-        : Basis.DETECTED;
+        : overrides.givenUnit(index).isEmpty() ? Basis.DETECTED : Basis.ANSWERED;
   }
 
   /** Dry rows fit every kind of rain, and detection takes rain for amounts until it sees more. */
-  private boolean isProvisional(int index, Column column, Basis basis) {
+  private boolean isProvisional(int index, Column column, boolean isAnswered) {
     return column.variable().contains("precipitation")
         && !ColumnMeanings.showsRain(
             found.table.values(index),
-            basis != Basis.ANSWERED && column.variable().equals(PlainNames.PRECIPITATION));
+            !isAnswered && column.variable().equals(PlainNames.PRECIPITATION));
   }
 }

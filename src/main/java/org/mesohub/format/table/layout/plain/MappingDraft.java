@@ -406,7 +406,8 @@ public final class MappingDraft {
     found
         .table
         .context()
-        .recalled
+        .columns
+        .records()
         .forEach((reference, sensor) -> {
           Column column = sensor.untimed();
           if (column == null

@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.plain;
 
+import org.mesohub.format.table.mapping.SensorNumbers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -36,7 +37,6 @@ import org.mesohub.format.table.layout.columns.Meaning;
 import org.mesohub.format.table.layout.columns.Meaning.Certainty;
 import org.mesohub.format.table.layout.columns.PlainHeadings;
 import org.mesohub.format.table.layout.columns.RowPeriod;
-import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.layout.columns.StatedUnit;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.mapping.Target;

@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.providers;
 
+import org.mesohub.format.table.mapping.SensorNumbers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,7 +30,6 @@ import org.mesohub.format.table.layout.columns.ColumnMeanings;
 import org.mesohub.format.table.layout.columns.Meaning;
 import org.mesohub.format.table.layout.columns.Meaning.Certainty;
 import org.mesohub.format.table.layout.columns.RowPeriod;
-import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.layout.mapped.FoundTable;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.layout.plain.MappingDraft;

@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.providers;
 
+import org.mesohub.format.table.mapping.SensorNumbers;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,7 +26,6 @@ import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.LoneHeading;
-import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.layout.mapped.VariedField;

@@ -2,6 +2,7 @@ package org.mesohub.format.table.layout.plain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -180,7 +181,7 @@ class ProposedColumnsTest {
   @Test
   void answers_are_looked_up_with_the_row_of_units() {
     Answers answers =
-        Answers.NONE.withLines(
+        Answers.NONE.withLines(ColumnOrigin.ANSWER, 
             (network, headings) -> headings.contains("AirT_Max [Deg C]") ? "ignore : Probe" : "");
     String other = LOGGER.text().replace("Deg C", "Deg F");
 

@@ -1,4 +1,4 @@
-package org.mesohub.format.table.layout.columns;
+package org.mesohub.format.table.mapping;
 
 import java.util.HashMap;
 import java.util.HashSet;
