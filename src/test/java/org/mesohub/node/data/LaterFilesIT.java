@@ -2,6 +2,9 @@ package org.mesohub.node.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
 import java.time.LocalDateTime;
 import java.util.Locale;
 import java.util.function.IntFunction;
@@ -63,6 +66,87 @@ class LaterFilesIT extends CommandsOnNode {
         .filteredOn(value -> value.contains("T15:00"))
         .allMatch(value -> value.endsWith(" air_temperature[Cel]=29.0"));
     assertThat(values("--network equal --var soil_temperature")).hasSize(5 * 24);
+  }
+
+  @Test
+  void theColumnsOfTheTimeAreFoundAgainWhenOthersComeBeforeThem() {
+    String heading = "Time,Time,Temp (C),RH (%)";
+    IntFunction<String> cells = hour -> "2024-07-%%02d %02d:07,20,70".formatted(hour);
+    put("timed", "--zone UTC --column $2=time --column $1=ignore", day(heading, 1, cells).replace("%02d", "01"));
+    String later = day(heading, 2, cells).replace("%02d", "02");
+    put("timed", "", later.replaceAll("(?m)^2024", "12.6,2024").replaceFirst("^", "Batt (V),"));
+
+    assertThat(values("--network timed --var air_temperature"))
+        .hasSize(48)
+        .allMatch(value -> value.contains(":07 "));
+  }
+
+  @Test
+  void aLaterColumnTakesOnlyTheRememberedUnitsThatTheRecordsBearOut() {
+    put("gust", "--zone UTC --units english", day("time,Temp,Wind Speed", 1, hour -> "70,6"));
+    ok("sensors set --network gust --station X Wind~Speed=kt --apply");
+    String later = day("time,Temp,Wind Speed,Gust,Dew Point", 2, hour -> "70,6,9,50");
+
+    assertThat(heldBack("gust", "", later)).contains("'Gust' has no unit");
+    put("gust", "--accept", later);
+    assertThat(values("--network gust --to 2024-07-02T00:30 --from 2024-07-02"))
+        .anyMatch(value -> value.contains("DWPF=50"))
+        .anyMatch(value -> value.endsWith("GUST=9"));
+  }
+
+  @Test
+  void aNewStationTakesAUnitThatWasGivenForOneColumn() {
+    IntFunction<String> cells = hour -> number(air(hour)) + ",70";
+    put("unit", "--zone UTC --column Temp=degF", day("time,Temp,RH (%)", 1, cells));
+    ok("put - --network unit --station Y --zone UTC --accept", day("time,Temp,RH (%)", 2, cells));
+
+    assertThat(values("--network unit --station Y --var air_temperature"))
+        .contains("2024-07-02T15:00 TMPF=29.0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"station", "Hut"})
+  void aStationKeepsItsRecordsInAFileWithoutTheColumnOfStations(String heading) {
+    String network = "sole-" + heading;
+    String columns = "time,%s,Temp,RH (%%)".formatted(heading);
+    ok(
+        "put - --network %s --zone -06:00 --column Temp=degF --column %s=station"
+            .formatted(network, heading),
+        day(columns, 1, hour -> (hour % 2 == 0 ? "X" : "Y") + ",25,70"));
+    put(network, "", day("time,Temp,RH (%)", 2, hour -> "26,70"));
+    ok("put - --network " + network, day(columns, 3, hour -> "Y,27,70"));
+
+    assertThat(values("--network %s --var air_temperature --zone UTC".formatted(network)))
+        .hasSize(72)
+        .contains("2024-07-03T05:00 TMPF=26")
+        .allMatch(value -> value.contains("TMPF"));
+  }
+
+  @Test
+  void theColumnThatAMappingHasNamedForTheStationLasts() throws IOException {
+    Path mapping = Files.createTempFile("hut", ".map");
+    Files.writeString(mapping, "columns : detected\nstation = Hut\nzone : UTC\nunits : english");
+    ok("put - --network hut --mapping " + mapping, day("time,Hut,Temp", 1, hour -> "A,25"));
+    Files.delete(mapping);
+    ok("put - --network hut", day("time,Hut,Temp", 2, hour -> "A,26"));
+
+    assertThat(values("--network hut --station A"))
+        .contains("2024-07-02T15:00 TMPF=26");
+  }
+
+  @Test
+  void anAddedColumnThatNamesAMeasurementDoesNotBecomeAStationUnasked() {
+    String put = "put - --network added";
+    String heading = "Date,Ames,Boone,Colo";
+    ok(put + " --zone UTC --column *=air_temperature[Cel]", day(heading, 1, hour -> "20,21,22"));
+    ok(put, day(heading + ",Elkader", 2, hour -> "20,21,22,23"));
+    IntFunction<String> cells = hour -> "20,21,22,12.6";
+
+    assertThat(run(ops, put + " --accept", day(heading + ",Battery", 3, cells), false).err())
+        .contains("'Battery' is new", "nothing was stored");
+    ok(put + " --column Battery=ignore", day(heading + ",Battery", 3, cells));
+    ok(put, day(heading + ",Battery", 4, cells));
+    assertThat(values("--network added")).hasSize(13 * 24).noneMatch(one -> one.contains("12.6"));
   }
 
   @Test

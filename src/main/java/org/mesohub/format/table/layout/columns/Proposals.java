@@ -119,6 +119,11 @@ public final class Proposals {
     return answers.isStored(network, station, column);
   }
 
+  /** Whether a station of the input's network has no values yet. */
+  public boolean isNewStation(String id) {
+    return !answers.isStored(network, id, Answers.ANY_COLUMN);
+  }
+
   /** Asks about a column that is not stored at all. */
   public void addSkipped(String reference, Meaning meaning, RowPeriod period) {
     if (!admits(reference)) {

@@ -313,7 +313,11 @@ public final class MappingDraft {
           .questions(index -> true)
           .forEach(this::leaveOpen);
     }
-    boolean isRecorded = !found.export.isCertain() && !keepsOwnNames;
+    // Without headings or its filter, nothing would tell a later file's kinds of row apart.
+    boolean isRecorded =
+        !found.export.isCertain()
+            && !keepsOwnNames
+            && (found.table.hasHeading() || corrections.mapping.filters().isEmpty());
     if (isRecorded
         && found.table.context().recall().wantsReview()
         && Stream.concat(

@@ -1,5 +1,10 @@
 package org.mesohub.format.table.layout.plain;
 
+import java.util.stream.Collectors;
+import org.mesohub.format.table.mapping.Target;
+import org.mesohub.format.table.mapping.ColumnOrigin;
+import org.mesohub.observation.Column;
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -78,6 +83,7 @@ final class TableShape {
     if (stationColumns.isEmpty()
         && List.of("*").equals(corrections.mapping.roles().get(Role.STATION))) {
       stationColumns = mappedStationColumns();
+      checkAdded(stationColumns);
     } else if (stationColumns.isEmpty()
         && variable < 0
         && keys.lacksStation()
@@ -221,6 +227,32 @@ final class TableShape {
           "the mapping has 'station = *', but no line matches the stations' columns; nothing was stored: add one such as 'air_temperature[Cel] = T_*'");
     }
     return byStation;
+  }
+
+  /** A pattern of earlier files does not make a station of an added column such as Battery. */
+  private void checkAdded(Map<String, List<Integer>> byStation) {
+    Map<String, List<String>> byStem =
+        byStation.keySet().stream()
+            .collect(Collectors.groupingBy(id -> id.replaceAll("[0-9]", "")));
+    byStation.forEach((id, indexes) -> {
+      String pattern = Objects.requireNonNull(patterns.get(indexes.getFirst()));
+      Column target = corrections.target(pattern);
+      if (target != null
+          && table.context().columns.settles(pattern, ColumnOrigin::isEarlier)
+          && KeyHeadings.describesValues(id)
+          && byStem.getOrDefault(id.replaceAll("[0-9]", ""), List.of()).stream()
+              .allMatch(corrections.proposals::isNewStation)) {
+        String column = draft.reference(indexes.getFirst());
+        draft.require(
+            Question.ofColumn(
+                column,
+                "'%s' is new, and may name a measurement instead of a station".formatted(column),
+                "",
+                List.of(
+                    new Question.Choice("ignore : " + column, "leave it out"),
+                    new Question.Choice(Target.line(target, pattern), "a further station"))));
+      }
+    });
   }
 
   /** The columns of each station, if all headings have the form "station - variable". */
