@@ -89,7 +89,7 @@ class LaterFilesIT extends CommandsOnNode {
 
     assertThat(heldBack("gust", "", later)).contains("'Gust' has no unit");
     put("gust", "--accept", later);
-    assertThat(values("--network gust --to 2024-07-02T00:30 --from 2024-07-02"))
+    assertThat(values("--network gust"))
         .anyMatch(value -> value.contains("DWPF=50"))
         .anyMatch(value -> value.endsWith("GUST=9"));
   }

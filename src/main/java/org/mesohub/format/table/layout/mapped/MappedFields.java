@@ -1,6 +1,6 @@
 package org.mesohub.format.table.layout.mapped;
 
-import org.mesohub.format.table.mapping.ColumnOrigin;
+import org.mesohub.format.table.mapping.ColumnTable;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
@@ -177,7 +177,8 @@ final class MappedFields {
       report(planned);
       return usual;
     }
-    boolean isMapped = context.columns.settles(reference, ColumnOrigin::isSender);
+    ColumnTable.Entry use = given.use(mapping.isLong() ? -1 : index, reference);
+    boolean isMapped = use != null && use.origin().isSender();
     FieldChanges changes =
         isMapped ? FieldChanges.NONE : context.recall().changes().of(reference, column);
     Integer unitIndex = isMapped || scale != null ? null : given.unitColumns.get(index);
