@@ -6,14 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.LoggerNames;
-import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
@@ -29,10 +27,6 @@ public final class LoggerColumns {
 
   /** Longer names are not matched against the patterns, which take quadratic time. */
   private static final int NAME_CHARS_MAX = 256;
-
-  /** What release 0.1.0 did not take for a variable. */
-  private static final Pattern FORMERLY_OTHER =
-      Pattern.compile(".*_(?:Max|Min|Std|TMx|TMn|SD[0-9U]*(?:_WVT)?|U_WVT)(?:\\(.*\\))?");
 
   private static final Pattern WIND_ARRAY = Pattern.compile("(?i)(.*_WVc)\\(([1-4])\\)");
   private static final Pattern HEIGHT = Pattern.compile("_([0-9]{1,3})m(?:_|$)");
@@ -107,8 +101,9 @@ public final class LoggerColumns {
   }
 
   /** The column under the logger's own name, with its processing if the name does not show it. */
-  public static Column own(String name, String unit, String processing, ValueKind kind) {
+  public static Column own(String name, String unit, String processing) {
     String folded = name.toLowerCase(Locale.ROOT);
+    ValueKind kind = unit.isEmpty() && folded.contains("time") ? ValueKind.TEXT : ValueKind.DECIMAL;
     String suffix = processing.toLowerCase(Locale.ROOT);
     boolean misleads =
         !LEVELS.contains(suffix)
@@ -124,24 +119,6 @@ public final class LoggerColumns {
     return VariableDictionary.variable(column.variable()).isEmpty()
         ? column
         : ColumnNames.custom(name + "_" + (processing.isEmpty() ? "Smp" : processing), unit, kind);
-  }
-
-  /** The column in which release 0.1.0 stored a column, apart from its sensor number. */
-  public static Column former(String name, String unit) {
-    String folded = name.toLowerCase(Locale.ROOT);
-    Optional<String> variable = Optional.empty();
-    if (name.length() <= NAME_CHARS_MAX) {
-      variable =
-          folded.matches("ws.*_max")
-              ? Optional.of(GUST)
-              : LoggerNames.variable(folded).filter(any -> !FORMERLY_OTHER.matcher(name).matches());
-    }
-    boolean isText = unit.isEmpty() && folded.contains("time");
-    return variable
-        .flatMap(id -> Units.code(unit).flatMap(code -> inUnit(id, code)))
-        .orElseGet(() ->
-            TableCellParser.column(
-                "toa5", name, unit, isText ? ValueKind.TEXT : ValueKind.DECIMAL));
   }
 
   private static Optional<Column> inUnit(String variable, String unit) {

@@ -25,14 +25,12 @@ import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.TimeField;
-import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.ColumnReport;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.TimeExpression;
-import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 
 /**
@@ -158,27 +156,22 @@ public final class IemLayout implements TableLayout {
     if (converted != null) {
       Column original = VariableDictionary.named("iem", converted.original).orElseThrow().column();
       var column = Column.decimal(original.variable(), original.intervalSeconds(), converted.unit);
-      return Optional.of(moved(table, index, column, report));
+      return Optional.of(reported(table, index, column, report));
     }
     if (oneMinute && ONE_MINUTE.containsKey(name)) {
-      return Optional.of(moved(table, index, ONE_MINUTE.get(name), report));
+      return Optional.of(reported(table, index, ONE_MINUTE.get(name), report));
     }
     if (guess.basis() != ColumnGuess.Basis.NONE && !guess.lacksUnit()) {
-      return Optional.of(moved(table, index, guess.column(), report));
+      return Optional.of(reported(table, index, guess.column(), report));
     }
     Column custom = ColumnGuess.unknown(table.heading(index)).column();
     return Optional.of(
         Fields.inferred(
-            table, index, kind -> moved(table, index, ColumnGuess.ofKind(custom, kind), report)));
+            table, index, kind -> reported(table, index, ColumnGuess.ofKind(custom, kind), report)));
   }
 
-  /** The field of a column that release 0.1.0 stored as text under its own name. */
-  private static FieldReader moved(Table table, int index, Column column, ColumnReport report) {
-    Column former = ColumnNames.custom(table.name(index), "", ValueKind.TEXT);
-    if (!former.equals(column)) {
-      table.context().sink().moved(former, column);
-      report.column(index, column);
-    }
+  private static FieldReader reported(Table table, int index, Column column, ColumnReport report) {
+    report.column(index, column);
     return Fields.of(table, index, column);
   }
 }

@@ -3,7 +3,6 @@ package org.mesohub.format.table.layout.providers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,7 +37,6 @@ import org.mesohub.format.table.mapping.Target.Style;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
-import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.notice.PutCode;
@@ -53,13 +51,12 @@ final class Toa5Columns {
   private final @Nullable TableRow processing;
   private final MappingDraft draft;
 
-  /** By position, the column of release 0.1.0 or before a correction. */
+  /** By position, the column in which an earlier put of the table may have stored it. */
   private final Map<Integer, Column> moved = new HashMap<>();
 
   private final Map<Integer, String> firstNames = new HashMap<>();
 
   private final SensorNumbers sensors = new SensorNumbers();
-  private final Set<Column> formerColumns = new HashSet<>();
   private final Set<Integer> defined;
   private final int intervalSeconds;
 
@@ -127,14 +124,11 @@ final class Toa5Columns {
             .boxed()
             .toList();
     Map<Integer, ColumnGuess> guesses = new TreeMap<>();
-    Map<Integer, Column> formers = new HashMap<>();
-    indexes.forEach(index -> formers.put(index, former(index)));
     // A column that has a record keeps its sensor when another is added before it.
     for (int index :
         indexes.stream()
             .sorted(Comparator.comparing(i -> corrections.recalled(draft.reference(i)) == null))
             .toList()) {
-      Column former = Objects.requireNonNull(formers.get(index));
       Column corrected = corrections.target(index);
       // An answer also serves the logger's other tables with these headings.
       if (corrected != null
@@ -147,14 +141,15 @@ final class Toa5Columns {
       Optional<Column> known =
           Optional.ofNullable(corrected)
               .or(() -> usual(index).map(one -> atHeight(index, one, indexes)));
-      Column column = distinct(index, known.orElseGet(() -> own(index, former)));
+      Column column = distinct(index, known.orElseGet(() -> own(index)));
       guesses.put(index, new ColumnGuess(column, known.isPresent() ? Basis.EXACT : Basis.NONE));
       if (corrected == null || corrections.wasDetected(draft.reference(index))) {
-        moved.put(index, former);
+        // Single records may have been stored before their interval was known.
+        moved.put(index, column.withInterval(0));
       } else {
         draft.offer(corrected, draft.reference(index));
         if (usual(index).isEmpty()) {
-          moved.put(index, timed(index, own(index, former)));
+          moved.put(index, timed(index, own(index)));
         }
       }
     }
@@ -332,19 +327,8 @@ final class Toa5Columns {
     return !prefix.isEmpty() && LoggerColumns.isAggregate(processing(index));
   }
 
-  private Column own(int index, Column former) {
+  private Column own(int index) {
     return LoggerColumns.own(
-        (isPrefixed(index) ? prefix : "") + table.name(index),
-        table.unit(index),
-        processing(index),
-        former.kind() == ValueKind.TEXT ? ValueKind.TEXT : ValueKind.DECIMAL);
-  }
-
-  private Column former(int index) {
-    Column former = LoggerColumns.former(table.name(index), table.unit(index));
-    while (!formerColumns.add(former)) {
-      former = former.withSensor(former.sensor() + 1);
-    }
-    return former;
+        (isPrefixed(index) ? prefix : "") + table.name(index), table.unit(index), processing(index));
   }
 }
