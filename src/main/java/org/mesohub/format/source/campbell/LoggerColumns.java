@@ -1,5 +1,6 @@
 package org.mesohub.format.source.campbell;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.regex.Pattern;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.heading.Synonyms;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.LoggerNames;
@@ -24,12 +26,19 @@ public final class LoggerColumns {
   private static final String GUST = "wind_speed_of_gust";
   private static final String DIRECTION = "wind_from_direction";
   private static final String AMOUNT = "lwe_thickness_of_precipitation_amount";
+  private static final String FLUX = "surface_downwelling_shortwave_flux_in_air";
+  private static final String MOISTURE = "volume_fraction_of_water_in_soil";
 
   /** Longer names are not matched against the patterns, which take quadratic time. */
   private static final int NAME_CHARS_MAX = 256;
 
   private static final Pattern WIND_ARRAY = Pattern.compile("(?i)(.*_WVc)\\(([1-4])\\)");
-  private static final Pattern HEIGHT = Pattern.compile("_([0-9]{1,3})m(?:_|$)");
+  private static final Pattern HEIGHT = Pattern.compile("_([0-9]{1,3})(c?m)(?:_|$)");
+  private static final Pattern SPLIT_HEIGHT = Pattern.compile("_[0-9]{1,2}_[0-9]m(?:_|$)");
+  private static final Pattern SOLAR = Pattern.compile("(?:slr|solar).*");
+  private static final Pattern WATER_CONTENT = Pattern.compile("vwc?[0-9]*(?:_.*)?");
+  private static final Pattern VOLUME_RATIO = Pattern.compile("(c?m)\\^?3/\\1\\^?3");
+  private static final Pattern TOTALLED = Pattern.compile("integral_.*|duration_.*|.*_amount");
   private static final Set<String> LEVELS = Set.of("", "smp", "avg", "wvc");
 
   private LoggerColumns() {}
@@ -66,12 +75,19 @@ public final class LoggerColumns {
         : Optional.empty();
   }
 
-  /** The height in a name such as {@code AirTC_10m_Avg}, in metres; empty for none. */
+  /** The distance from the ground in a name such as {@code AirTC_10m_Avg}, in metres. */
   public static Optional<String> height(String name) {
     Matcher height = HEIGHT.matcher(name);
-    return height.find()
-        ? Optional.of(String.valueOf(Integer.parseInt(height.group(1))))
-        : Optional.empty();
+    if (!height.find()) {
+      return Optional.empty();
+    }
+    var metres = new BigDecimal(height.group(1)).movePointLeft(height.group(2).equals("cm") ? 2 : 0);
+    return Optional.of(metres.stripTrailingZeros().toPlainString());
+  }
+
+  /** Whether a height may be a decimal, as in {@code AirTC_1_5m}, or follow a sensor's number. */
+  public static boolean hasUnclearHeight(String name) {
+    return SPLIT_HEIGHT.matcher(name).find();
   }
 
   /**
@@ -87,9 +103,7 @@ public final class LoggerColumns {
   /** The dictionary's column for an everyday name, such as {@code T2m}; empty for any other. */
   public static Optional<Column> everyday(String name, String unit, String processing) {
     String kind = processing.toLowerCase(Locale.ROOT);
-    String stem =
-        name.replaceFirst("(?i)_?(?:Tot|Smp|WVc)$", "").replaceFirst("^WSpeed", "WindSpeed");
-    return HeadingVocabulary.column(Heading.of(stem, unit))
+    return HeadingVocabulary.column(stem(name, unit))
         .filter(column -> !column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT))
         .filter(column ->
             switch (column.variable()) {
@@ -98,6 +112,35 @@ public final class LoggerColumns {
               case DIRECTION -> kind.equals("smp") || kind.equals("wvc");
               default -> LEVELS.contains(kind);
             });
+  }
+
+  private static Heading stem(String name, String unit) {
+    return Heading.of(
+        name.replaceFirst("(?i)_?(?:Tot|Smp|WVc)$", "").replaceFirst("^WSpeed", "WindSpeed"), unit);
+  }
+
+  /**
+   * The dictionary's column for a name that plain tables know as a synonym, such as {@code
+   * SoilT_10cm}, or for Campbell's name of radiation or water content; empty for any other.
+   */
+  public static Optional<Column> synonym(String name, String unit, String processing) {
+    String folded = name.toLowerCase(Locale.ROOT);
+    String kind = processing.toLowerCase(Locale.ROOT);
+    Optional<Column> column;
+    if (SOLAR.matcher(folded).matches() && !LoggerNames.isOtherQuantity(folded)) {
+      column = inUnit(FLUX, unit).or(() -> inUnit("integral_wrt_time_of_" + FLUX, unit));
+    } else if (WATER_CONTENT.matcher(folded).matches() && !LoggerNames.isOtherQuantity(folded)) {
+      String depth = height(name).filter(any -> !any.equals("0")).map(m -> "-" + m).orElse("");
+      column =
+          inUnit(MOISTURE, VOLUME_RATIO.matcher(unit).matches() ? "1" : unit)
+              .map(one -> one.withLevel(depth));
+    } else {
+      column = Synonyms.column(stem(name, unit), false);
+    }
+    return column
+        .filter(one -> !one.unit().equals(HeadingVocabulary.UNKNOWN_UNIT))
+        .filter(one ->
+            TOTALLED.matcher(one.variable()).matches() ? kind.equals("tot") : LEVELS.contains(kind));
   }
 
   /** The column under the logger's own name, with its processing if the name does not show it. */

@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadOption;
+import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.Recall;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.source.campbell.LoggerColumns;
@@ -21,6 +22,7 @@ import org.mesohub.format.source.campbell.TableInterval;
 import org.mesohub.format.table.NumberSyntax;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
+import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
@@ -47,6 +49,7 @@ final class Toa5Columns {
   private static final int DAY_SECONDS = 86_400;
 
   private final Table table;
+  private final String station;
   private final RowSink sink;
   private final @Nullable TableRow processing;
   private final MappingDraft draft;
@@ -70,6 +73,7 @@ final class Toa5Columns {
       String name,
       long[] clockMicros) {
     this.table = found.table;
+    this.station = found.station;
     this.sink = table.context().sink();
     this.processing = processing;
     this.draft = draft;
@@ -178,15 +182,47 @@ final class Toa5Columns {
             fields,
             intervalSeconds == DAY_SECONDS ? RowPeriod.DAY : RowPeriod.INSTANT,
             corrections.units::unitOf);
+    Map<Integer, Column> synonyms = new TreeMap<>();
     for (int i = 0; i < indexes.size(); i++) {
       int index = indexes.get(i);
       ColumnGuess guess = Objects.requireNonNull(guesses.get(index));
-      if (fields.get(i).former().basis() == Basis.EXACT
-          || !takes(index, meanings.get(i), guesses)) {
+      boolean isSettled = fields.get(i).former().basis() == Basis.EXACT;
+      if (!isSettled && meanings.get(i).certainty() == Certainty.OWN) {
+        synonym(index, guess.column()).ifPresent(column -> synonyms.put(index, column));
+      }
+      if (!synonyms.containsKey(index) && (isSettled || !takes(index, meanings.get(i), guesses))) {
         store(index, guess.column(), guess.basis() == Basis.NONE ? Style.OWN : Style.USUAL);
       }
     }
     everyday.forEach((index, column) -> store(index, column, Style.USUAL));
+    // They come last, so that they take no sensor number from another column.
+    synonyms.forEach((index, column) -> store(index, distinct(index, column), Style.USUAL));
+  }
+
+  /** The main variables are left to {@link ColumnMeanings}, which weighs the other columns too. */
+  private Optional<Column> synonym(int index, Column own) {
+    return LoggerColumns.synonym(table.name(index), table.unit(index), processing(index))
+        .filter(column -> !Meaning.isMain(column) && isPlausible(index, column))
+        .filter(column -> !staysInSeries(index, own, timed(index, column)));
+  }
+
+  private boolean isStored(Column column) {
+    ReaderOptions options = table.context().options();
+    String given = table.context().settings().network();
+    return options
+        .answers()
+        .isStored(given.isEmpty() ? options.defaultNetwork() : given, station, column);
+  }
+
+  /** Whether the station has values in one column but none in the meant one. If so, it warns. */
+  private boolean staysInSeries(int index, Column running, Column meant) {
+    boolean stays = isStored(running) && !isStored(meant);
+    if (stays) {
+      sink.warn(
+          "'%s' names %s, but continues the station's series in another column; move the series with 'mesohub sensors set' and --apply"
+              .formatted(table.name(index), ColumnNames.describe(meant.withInterval(0))));
+    }
+    return stays;
   }
 
   /** The name with its unit, and with a statistic that only the processing shows. */
@@ -236,9 +272,7 @@ final class Toa5Columns {
     return true;
   }
 
-  /**
-   * An extreme has the level of the mean at its height, which is none at a logger's only height.
-   */
+  /** An extreme has the level of the mean at its height, whose series may run without one. */
   private Column atLevelOfMean(int index, Column extreme, Map<Integer, ColumnGuess> guesses) {
     Optional<String> height = LoggerColumns.height(table.name(index));
     return guesses.entrySet().stream()
@@ -289,22 +323,41 @@ final class Toa5Columns {
             table.name(index), table.unit(index), processing(index), table.names());
   }
 
-  /** On a tower that has a variable at several heights, the unusual heights become levels. */
+  /** An unusual height becomes the level, unless the series runs without one. */
   private Column atHeight(int index, Column column, List<Integer> indexes) {
-    String usualLevel = VariableDictionary.usualLevel(column.variable());
-    String height = LoggerColumns.height(table.name(index)).orElse(usualLevel);
-    if (usualLevel.isEmpty() || height.equals(usualLevel)) {
+    Column placed = placed(index, column);
+    if (placed.equals(column) || isPlaced(index, column)) {
+      return placed;
+    }
+    if (LoggerColumns.hasUnclearHeight(table.name(index))) {
       return column;
     }
-    boolean hasOtherHeight =
-        indexes.stream()
-            .filter(
-                i -> LoggerColumns.height(table.name(i)).filter(h -> !h.equals(height)).isPresent())
-            .flatMap(i -> usual(i).stream())
-            .anyMatch(other -> other.variable().equals(column.variable()));
-    return hasOtherHeight
-        ? new Column(column.variable(), height, 0, 0, column.unit(), column.kind())
-        : column;
+    // Without levels, the table's columns of a variable are its successive sensors.
+    Column first = timed(index, column);
+    int last = -1;
+    for (int other : indexes) {
+      Column alike = usual(other).orElse(null);
+      if (alike != null
+          && timed(other, alike).withUnit(first.unit()).equals(first)
+          && !isPlaced(other, alike)) {
+        last++;
+      }
+    }
+    return staysInSeries(index, first.withSensor(last), timed(index, placed)) ? column : placed;
+  }
+
+  private Column placed(int index, Column column) {
+    String usualLevel = VariableDictionary.usualLevel(column.variable());
+    return LoggerColumns.height(table.name(index))
+        .filter(height -> !usualLevel.isEmpty() && !height.equals(usualLevel))
+        .map(column::withLevel)
+        .orElse(column);
+  }
+
+  /** Whether the station has values of a column at the unusual height in its name. */
+  private boolean isPlaced(int index, Column column) {
+    Column placed = placed(index, column);
+    return !placed.equals(column) && isStored(timed(index, placed));
   }
 
   /** Whether the sample has no numbers or a possible one: loggers' units can be wrong. */

@@ -3,9 +3,11 @@ package org.mesohub.format.table.layout.providers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.mesohub.format.Collected;
 import org.mesohub.format.TextInput;
+import org.mesohub.format.table.heading.ColumnNames;
 
 class Toa5Test {
   private static final String AMOUNT = "lwe_thickness_of_precipitation_amount[mm]";
@@ -26,12 +28,28 @@ class Toa5Test {
     return text.toString();
   }
 
+  private static TextInput hourly(String... columns) {
+    return TextInput.of(table("S", "Hourly", List.of("2024-05-02 01:00:00"), columns)).zone("UTC");
+  }
+
+  /** The input for a store in which one station has some columns. */
+  private static TextInput storedAt(String station, TextInput input, String... columns) {
+    return new TextInput(
+        input.text(),
+        input.hints(),
+        input
+            .answers()
+            .withStored((of, column) ->
+                List.of("", station).contains(of.station())
+                    && List.of(columns).contains(ColumnNames.describe(column))));
+  }
+
   private static String cells(String... columns) {
-    String row =
-        TextInput.of(table("S", "Hourly", List.of("2024-05-02 01:00:00"), columns))
-            .zone("UTC")
-            .rows()
-            .get(0);
+    return cells(hourly(columns));
+  }
+
+  private static String cells(TextInput input) {
+    String row = input.rows().get(0);
     return row.substring(row.indexOf("Z ") + 2).replace("/3600s", "/h");
   }
 
@@ -135,6 +153,66 @@ class Toa5Test {
   void the_heights_of_a_tower_become_levels() {
     assertThat(cells("AirTC_10m|Deg C|Smp|7", "AirTC_2m|Deg C|Smp|9"))
         .contains("air_temperature[Cel]@10=7", "air_temperature[Cel]=9");
+  }
+
+  @Test
+  void a_height_is_a_level_also_if_no_other_column_states_one() {
+    assertThat(cells("AirTC_9m_Avg|Deg C|Avg|7", "AirTC_Avg|Deg C|Avg|9", "WS_2m_Avg|m/s|Avg|3"))
+        .isEqualTo("air_temperature[Cel]@9/h=7 air_temperature[Cel]/h=9 wind_speed[m/s]@2/h=3");
+    assertThat(cells("AirTC_50cm_Avg|Deg C|Avg|7", "AirTC_50cm_Max|Deg C|Max|9"))
+        .startsWith("air_temperature[Cel]@0.5/h=7");
+    assertThat(cells("AirTC_1_5m|Deg C|Smp|7")).isEqualTo("air_temperature[Cel]=7");
+  }
+
+  @Test
+  void a_series_without_a_level_continues_at_its_station() {
+    TextInput input = hourly("AirTC_9m|Deg C|Smp|7", "AirTC|Deg C|Smp|9");
+    String first = "air_temperature[Cel]";
+    TextInput running = storedAt("S", input, first, first + "#1");
+    assertThat(cells(running.accept())).isEqualTo(first + "=7 " + first + "#1=9");
+    assertThat(running.read().warnings)
+        .singleElement()
+        .asString()
+        .contains("'AirTC_9m' names air_temperature[Cel]@9", "sensors set");
+
+    String placed = first + "@9=7 " + first + "=9";
+    assertThat(cells(storedAt("T", input, first, first + "#1"))).isEqualTo(placed);
+    // The column is new, or its series has been moved.
+    assertThat(cells(storedAt("S", input, first))).isEqualTo(placed);
+    assertThat(cells(storedAt("S", input, first, first + "#1", first + "@9"))).isEqualTo(placed);
+  }
+
+  @Test
+  void soil_and_radiation_are_variables_if_unit_and_processing_fit() {
+    assertThat(cells("SoilT_10cm_Avg|Deg C|Avg|18", "VWC_10cm_Avg|m^3/m^3|Avg|0.31"))
+        .isEqualTo(
+            "soil_temperature[Cel]@-0.1/h=18 volume_fraction_of_water_in_soil[1]@-0.1/h=0.31");
+    String flux = "surface_downwelling_shortwave_flux_in_air";
+    assertThat(cells("SlrMJ_Tot|MJ/m^2|Tot|0.25", "Slr_Avg|W/m^2|Avg|70"))
+        .isEqualTo("integral_wrt_time_of_%s[MJ/m2]/h=0.25 %1$s[W/m2]/h=70".formatted(flux));
+    for (String other :
+        List.of(
+            "SlrMJ|MJ/m^2|Smp|0.01",
+            "SlrMJ_Net_Tot|MJ/m^2|Tot|0.2",
+            "SoilT_10cm_Max|Deg C|Max|19",
+            "VWC_10cm_Avg|uSec|Avg|25",
+            "VWC_10cm_Avg|m^3/m^3|Avg|31")) {
+      assertThat(cells(other)).startsWith(other.substring(0, other.indexOf('|')) + "[");
+    }
+  }
+
+  @Test
+  void a_series_under_its_own_name_continues_also_if_proposals_are_accepted() {
+    TextInput running = storedAt("S", hourly("SoilT_10cm|Deg C|Smp|18"), "SoilT_10cm[Cel]");
+    assertThat(cells(running.accept())).isEqualTo("SoilT_10cm[Cel]=18");
+    assertThat(running.read().warnings).first().asString().contains("soil_temperature");
+  }
+
+  @Test
+  void a_total_withdraws_what_was_stored_without_its_interval() {
+    String amount = "lwe_thickness_of_precipitation_amount";
+    assertThat(hourly("Rain_mm_Tot|mm|Tot|0.4", "AirTC|Deg C|Smp|7").read().moves)
+        .containsOnly(Map.entry(amount, amount));
   }
 
   @Test
