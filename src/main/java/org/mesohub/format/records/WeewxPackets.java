@@ -20,7 +20,7 @@ final class WeewxPackets {
     packet.values.forEach((name, value) -> {
       if (!name.equals(Sender.STATION) && !SenderNames.isIgnored(SenderNames.WEEWX, name)) {
         Column column = WeewxColumns.column(name, system);
-        // Release 0.3.0 stored weewx's own names without their units.
+        // The station may have one of weewx's own names without its unit.
         if (column != null
             && SenderNames.column(SenderNames.WEEWX, name).isEmpty()
             && !rules.names(name)) {

@@ -186,7 +186,6 @@ final class MadisRowParser {
       sink.warn(
           "%s is not a known unit of %s: its values are stored with that unit, and are not converted or compared"
               .formatted(FieldText.quote(unit), name));
-      sink.moved(column, stated);
     }
     return stated;
   }

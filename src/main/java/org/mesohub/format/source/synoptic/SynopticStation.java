@@ -513,7 +513,6 @@ final class SynopticStation {
       sink.warn(
           "%s is not a known unit of %s: its values are stored with that unit, and are not converted or compared"
               .formatted(FieldText.quote(column.unit()), variable));
-      sink.moved(column.withUnit(usual), column);
     }
     return column;
   }

@@ -143,7 +143,10 @@ public final class WeewxColumns {
     };
   }
 
-  /** The known column, or with a question that of release 0.3.0 if the network has it. */
+  /**
+   * The known column, or with a question the one in which the series runs. A name gets another
+   * column from a plain table, from a line without usUnits, and from releases before 0.5.0.
+   */
   public static Column continued(String name, Column known, Column former, Proposals proposals) {
     Meaning meaning = Meaning.certain(known, BigDecimal.ONE, former);
     boolean takes = proposals.takes(name, meaning, RowPeriod.INSTANT);

@@ -146,11 +146,7 @@ public final class SynopticCsvLayout implements TableLayout {
         index,
         kind -> {
           boolean isText = unit.equalsIgnoreCase("text") || (unit.isEmpty() && usual == null);
-          Column column = ColumnGuess.ofKind(custom, isText ? ValueKind.TEXT : kind);
-          if (usual != null) {
-            table.context().sink().moved(usual.withSensor(sensor), column);
-          }
-          return Fields.of(table, index, column);
+          return Fields.of(table, index, ColumnGuess.ofKind(custom, isText ? ValueKind.TEXT : kind));
         });
   }
 }
