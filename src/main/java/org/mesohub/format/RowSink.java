@@ -77,8 +77,8 @@ public interface RowSink {
   default void applied(ReadOption option) {}
 
   /**
-   * Reports, before the rows, that an earlier put of the input may have stored the values of
-   * {@code current} in another column, so that this one can withdraw them there.
+   * Reports, before the rows, that an earlier put of the input may have stored the values of {@code
+   * current} in another column, so that this one can withdraw them there.
    */
   default void moved(Column former, Column current) {}
 

@@ -81,7 +81,8 @@ public final class LoggerColumns {
     if (!height.find()) {
       return Optional.empty();
     }
-    var metres = new BigDecimal(height.group(1)).movePointLeft(height.group(2).equals("cm") ? 2 : 0);
+    var metres =
+        new BigDecimal(height.group(1)).movePointLeft(height.group(2).equals("cm") ? 2 : 0);
     return Optional.of(metres.stripTrailingZeros().toPlainString());
   }
 
@@ -140,7 +141,9 @@ public final class LoggerColumns {
     return column
         .filter(one -> !one.unit().equals(HeadingVocabulary.UNKNOWN_UNIT))
         .filter(one ->
-            TOTALLED.matcher(one.variable()).matches() ? kind.equals("tot") : LEVELS.contains(kind));
+            TOTALLED.matcher(one.variable()).matches()
+                ? kind.equals("tot")
+                : LEVELS.contains(kind));
   }
 
   /** The column under the logger's own name, with its processing if the name does not show it. */

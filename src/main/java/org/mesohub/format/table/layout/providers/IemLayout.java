@@ -167,7 +167,9 @@ public final class IemLayout implements TableLayout {
     Column custom = ColumnGuess.unknown(table.heading(index)).column();
     return Optional.of(
         Fields.inferred(
-            table, index, kind -> reported(table, index, ColumnGuess.ofKind(custom, kind), report)));
+            table,
+            index,
+            kind -> reported(table, index, ColumnGuess.ofKind(custom, kind), report)));
   }
 
   private static FieldReader reported(Table table, int index, Column column, ColumnReport report) {

@@ -146,7 +146,8 @@ public final class SynopticCsvLayout implements TableLayout {
         index,
         kind -> {
           boolean isText = unit.equalsIgnoreCase("text") || (unit.isEmpty() && usual == null);
-          return Fields.of(table, index, ColumnGuess.ofKind(custom, isText ? ValueKind.TEXT : kind));
+          return Fields.of(
+              table, index, ColumnGuess.ofKind(custom, isText ? ValueKind.TEXT : kind));
         });
   }
 }

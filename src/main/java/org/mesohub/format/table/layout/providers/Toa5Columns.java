@@ -382,6 +382,8 @@ final class Toa5Columns {
 
   private Column own(int index) {
     return LoggerColumns.own(
-        (isPrefixed(index) ? prefix : "") + table.name(index), table.unit(index), processing(index));
+        (isPrefixed(index) ? prefix : "") + table.name(index),
+        table.unit(index),
+        processing(index));
   }
 }
