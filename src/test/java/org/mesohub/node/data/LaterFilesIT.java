@@ -66,6 +66,27 @@ class LaterFilesIT extends CommandsOnNode {
   }
 
   @Test
+  void aStationKeepsTheFormatThatWasChosenForItsExport() {
+    String export =
+        """
+        \t\tTemp\tHi\tLow\tOut\tWind
+        Date\tTime\tOut\tTemp\tTemp\tHum\tSpeed
+        DAY/11/2023\t13:30\t13.6\t13.8\t12.9\t34\t4.8
+        DAY/11/2023\t13:40\t13.5\t13.6\t12.9\t34\t3.2
+        """;
+    put("davis", "--zone UTC --format weatherlink-kmh", export.replace("DAY", "28"));
+    put("davis", "", export.replace("DAY", "29"));
+    Run other = run(ops, "put - --network davis --station Y", export.replace("DAY", "29"), false);
+    put("davis", "--zone UTC --format weatherlink-ms", export.replace("DAY", "30"));
+
+    assertThat(values("--network davis --var wind_speed"))
+        .contains("2023-11-29T13:30 wind_speed[km/h]=4.8");
+    assertThat(other.err()).contains("does not state its units");
+    assertThat(heldBack("davis", "", export.replace("DAY", "27")))
+        .contains("does not state its units");
+  }
+
+  @Test
   void aCorrectedPositionFollowsItsColumnInEveryLaterFile() {
     put(
         "set",

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
@@ -22,6 +23,7 @@ import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.TableSettings;
 import org.mesohub.format.table.layout.columns.FlagFields;
+import org.mesohub.format.table.layout.mapped.ChosenProfiles;
 import org.mesohub.format.table.layout.mapped.MappedPlanner;
 import org.mesohub.format.table.layout.plain.PlainTables;
 import org.mesohub.format.table.layout.providers.GhcnhLayout;
@@ -153,14 +155,33 @@ public final class TableLayouts {
   private static DelimitedReader reader(
       Profile profile, ColumnMapping given, ReaderOptions options, RowSink sink) {
     ColumnMapping mapping = profile.mapping();
-    if (!mapping.source().question().isEmpty()) {
-      throw profileRefusal(mapping.source().question());
+    String question = mapping.source().question();
+    Function<Profile, TableSettings> settings =
+        one -> settings(options.hints(), one.mapping(), given.settings().zone());
+    if (question.isEmpty()) {
+      return new DelimitedReader(
+          new TableContext(options, settings.apply(profile), sink),
+          sample -> ChosenProfiles.open(profile, sample, given));
     }
-    var context =
-        new TableContext(
-            options, settings(options.hints(), mapping, given.settings().zone()), sink);
+    List<Profile> offered =
+        OFFER
+            .matcher(question)
+            .results()
+            .flatMap(
+                offer -> Stream.ofNullable(options.profiles().select(offer.group(1)).selectedProfile()))
+            .toList();
+    // The text is divided into cells before the station's choice is known.
+    if (options.hints().settings().station().isEmpty()
+        || offered.stream().map(settings).distinct().count() != 1) {
+      throw profileRefusal(question);
+    }
     return new DelimitedReader(
-        context, sample -> MappedPlanner.open(profile.name(), mapping, sample, given));
+        new TableContext(options, settings.apply(offered.getFirst()), sink),
+        sample ->
+            ChosenProfiles.open(
+                ChosenProfiles.recalled(offered, sample).orElseThrow(() -> profileRefusal(question)),
+                sample,
+                given));
   }
 
   private static FormatException profileRefusal(String text) {
