@@ -34,6 +34,7 @@ public final class TimeField {
   private static final Pattern AMERICAN = Pattern.compile("(America|US)/.*");
   private static final long LAST_MINUTE = Day.MICROS - 60_000_000L;
   private static final long HALF_YEAR = 183 * Day.MICROS;
+  private static final long YEAR_100 = ClockTime.date(100, 1, 1);
   private static final int DATE_SAMPLE = 50;
 
   private static final Question.Choice EXCEL =
@@ -53,6 +54,7 @@ public final class TimeField {
 
   private final byte[] joined;
   private final boolean lacksYear;
+  private final boolean hasLongYear;
   private long previousMicros = Timestamps.INVALID;
   private long shiftMicros;
   private long formerUntilMicros = Long.MIN_VALUE;
@@ -113,6 +115,7 @@ public final class TimeField {
             ? known.format
             : given;
     this.lacksYear = TimeFormats.statesYear(format);
+    this.hasLongYear = format.contains("yyyy");
     this.joiner = new TimeJoiner(table, indexes, format);
     List<String> texts = new LazyTexts(table.rows(), joiner::text);
     context.sink().applied(ReadOption.TIME_FORMAT);
@@ -472,6 +475,11 @@ public final class TimeField {
     }
     long micros = zone.toUtc(parsed, b, from, to);
     error = zone.error;
+    if (hasLongYear && parsed.shownMicros < YEAR_100) {
+      error =
+          "time %s has a year of two digits; for such dates, write yy and not yyyy in the time format"
+              .formatted(FieldText.quote(b, from, to));
+    }
     return micros;
   }
 

@@ -196,4 +196,15 @@ class TimesTest {
     assertThat(read.rowCount()).isEqualTo(2);
     assertThat(read.reasons()).singleElement().asString().contains("02:30", "daylight saving");
   }
+
+  @Test
+  void aShortYearUnderALongOneNamesTheFormatThatReadsIt() {
+    var input = TextInput.of("time,temp_c", "5/1/24 12:00,9").station("S").zone("UTC");
+
+    assertThat(input.timeFormat("M/d/yyyy").read().reasons())
+        .singleElement()
+        .asString()
+        .contains("'5/1/24 12:00' has a year of two digits", "write yy");
+    assertThat(input.timeFormat("M/d/yy").rows()).singleElement().asString().contains("2024-05-01");
+  }
 }
