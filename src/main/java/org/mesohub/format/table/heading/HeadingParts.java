@@ -82,10 +82,13 @@ final class HeadingParts {
     }
   }
 
-  /** Whether two parts agree on the weather, so that an unknown word is rather a sensor's name. */
+  /**
+   * Whether two parts agree on the weather, so that an unknown word is rather a sensor's name. Two
+   * letters such as WD are one part, and abbreviate much else.
+   */
   boolean isCorroborated() {
     return has("air", "outdoor", "rel", "dew", "press")
-        || (has("wind") && has("speed", "dir", "gust"))
+        || (!tags.getOrDefault("wind", "").matches("[a-z]{0,2}") && has("speed", "dir", "gust"))
         || (has("wind", "gust", "rain") && !unit.isEmpty());
   }
 

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -167,11 +168,17 @@ public record HeadingReading(
         isWeak |= !NEUTRAL.contains(tag);
       }
     }
-    parts.abbreviations.forEach((word, tags) -> {
-      if (Collections.disjoint(tags, rule.allows) && !parts.tags.containsValue(word)) {
-        unexplained.add(word);
+    for (Map.Entry<String, Set<String>> abbreviation : parts.abbreviations.entrySet()) {
+      String word = abbreviation.getKey();
+      if (Collections.disjoint(abbreviation.getValue(), rule.allows)) {
+        // TX is the highest temperature, and so hardly a maximum of the wind.
+        boolean isNeeded = rule.needs.stream().map(parts.tags::get).anyMatch(word::equals);
+        isWeak |= isNeeded;
+        if (isNeeded || !parts.tags.containsValue(word)) {
+          unexplained.add(word);
+        }
       }
-    });
+    }
     isWeak |= rule.needs.contains("unit") && !unexplained.isEmpty();
     boolean isSpare =
         parts.has("extra") || (!isNamed && parts.unit.isEmpty() && !unexplained.isEmpty());

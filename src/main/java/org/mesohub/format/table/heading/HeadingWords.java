@@ -101,7 +101,10 @@ final class HeadingWords {
     return List.of(text);
   }
 
-  /** The fewest known words that make up a text; empty if there are none. */
+  /**
+   * The fewest known words that make up a text; empty if there are none. Among as many, the last
+   * word is the longest: "m min", not "mm in".
+   */
   private static List<String> fewestWords(String text) {
     Map<Integer, List<String>> byEnd = new HashMap<>(Map.of(0, List.of()));
     for (int from = 0; from < text.length(); from++) {
@@ -110,7 +113,7 @@ final class HeadingWords {
         String word = text.substring(from, to);
         if (TAGS.containsKey(word)) {
           List<String> words = Stream.concat(before.stream(), Stream.of(word)).toList();
-          byEnd.merge(to, words, (one, other) -> one.size() < other.size() ? one : other);
+          byEnd.merge(to, words, (one, other) -> one.size() <= other.size() ? one : other);
         }
       }
     }

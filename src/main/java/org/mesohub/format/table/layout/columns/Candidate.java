@@ -84,7 +84,7 @@ final class Candidate {
       column = column.withUnit("%");
     }
     if (lacksUnit()) {
-      UnitNames.code(field.unit(), like(column)).ifPresent(unit -> column = column.withUnit(unit));
+      UnitNames.code(field.unit(), like(column)).ifPresent(this::giveUnit);
     }
     isUnitCertain = !lacksUnit();
   }
@@ -225,6 +225,20 @@ final class Candidate {
     column = column.withUnit(unit);
     isUnitCertain = isCertain;
     unitReason = why;
+  }
+
+  /**
+   * Takes the sender's unit. A whole name that lacked only that is then as certain as with the unit
+   * in its heading, but no unit says which kind of rain or pressure a column has.
+   */
+  void giveUnit(String unit) {
+    setUnit(unit, true, "");
+    if (field.former().lacksUnit()
+        && is(field.former().column().variable())
+        && !isDoubted()
+        && !Set.of("rain", "pressure").contains(quantity())) {
+      reason = "";
+    }
   }
 
   /** The heading without its numbers. */

@@ -34,7 +34,7 @@ final class MissingUnits {
     for (Candidate one : known) {
       String unit = one.lacksUnit() ? units.apply(one.column) : "";
       if (!unit.isEmpty() && mayHave(one, unit)) {
-        one.setUnit(unit, true, "");
+        one.giveUnit(unit);
       }
     }
     byDewPoint(known);

@@ -281,9 +281,11 @@ final class PlainColumns {
     var unread = new UnreadUnits(table);
     guesses.replaceAll((index, guess) -> {
       Meaning meaning = meanings.next();
-      if (corrections.statedUnit(index).isEmpty()
+      boolean isGiven =
+          !corrections.statedUnit(index).isEmpty()
+              || !corrections.units.unitOf(meaning.column()).isEmpty();
+      if (!isGiven
           && meaning.certainty() == Certainty.LIKELY
-          && corrections.units.unitOf(meaning.column()).isEmpty()
           && !StatedUnit.of(table, index).confirms(meaning.column())) {
         meaning = unread.checked(meaning);
       }
@@ -302,7 +304,7 @@ final class PlainColumns {
                 List.of(),
                 air);
       }
-      if (!corrections.statedUnit(index).isEmpty() && !meaning.lacksUnit()) {
+      if (isGiven && !meaning.lacksUnit()) {
         withGivenUnit.add(reference);
       }
       ColumnGuess decided = decide(reference, names.headings.heading(index), guess, meaning);

@@ -229,6 +229,33 @@ class ColumnMeaningsTest {
   }
 
   @Test
+  void anAbbreviationOfAnotherQuantityLendsNoStatistic() {
+    assertThat(read("Tx Viento=1", "Wind (km/h)=9")).startsWith("POSSIBLE wind_speed_of_gust[km/h]");
+    assertThat(read("Tx aire (°C)=21")).containsExactly("CERTAIN air_temperature_maximum[Cel]");
+  }
+
+  @Test
+  void twoLettersBesideAnUnknownWordAreNotProposed() {
+    assertThat(read("smd_wd=45", "Wind (km/h)=9")).startsWith("POSSIBLE wind_from_direction[deg]");
+    assertThat(read("hill_wdir=45", "Wind (km/h)=9")).startsWith("LIKELY wind_from_direction[deg]");
+  }
+
+  @Test
+  void theTablesUnitsSettleAWholeNameButNotTheKindOfPressure() {
+    String[] units = {"columns : detected", "units : metric, m/s"};
+    var speed = TextInput.of("time,Speed,Temperature", "2026-01-01T10:00Z,1.5,13.6").station("S");
+    var pressure = TextInput.of("time,Pressure", "2026-01-01T10:00Z,1003.5").station("S");
+
+    assertThat(speed.mapping(units).rows())
+        .singleElement()
+        .asString()
+        .contains("wind_speed[m/s]=1.5", "air_temperature[Cel]=13.6");
+    assertThat(pressure.mapping(units).refusal())
+        .contains("'Pressure' has an unclear meaning")
+        .doesNotContain("has no unit");
+  }
+
+  @Test
   void hundredthsAreScaled() {
     assertThat(meanings(RowPeriod.INSTANT, "Rain (0.01 in)=12", "Rain (1/100 mm)=12"))
         .extracting(Meaning::factor)
