@@ -1,6 +1,5 @@
 package org.mesohub.format.table;
 
-import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -17,6 +16,7 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.Recall;
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.CommonTimeSyntax;
 import org.mesohub.format.table.time.DateOrder;
@@ -105,8 +105,7 @@ public final class TimeField {
     this.indexes = indexes;
     this.zone = new TableZone(context, givenZone, known.zone);
     String given = context.settings().timeFormat();
-    boolean isRemembered =
-        context.columns.states("timeformat", ColumnOrigin::isEarlier);
+    boolean isRemembered = context.columns.states("timeformat", ColumnOrigin::isEarlier);
     String format =
         given.isEmpty()
                 || (isRemembered

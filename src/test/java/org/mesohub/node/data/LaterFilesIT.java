@@ -2,15 +2,16 @@ package org.mesohub.node.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.Locale;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -69,6 +70,24 @@ class LaterFilesIT extends CommandsOnNode {
   }
 
   @Test
+  void theMappingThatIsOfferedForATableWithoutAHeadingLasts(@TempDir Path folder)
+      throws IOException {
+    IntFunction<String> rows = day -> day("", day, hour -> "2001," + number(air(hour))).strip();
+    String offered =
+        heldBack("bare", "--zone UTC", rows.apply(1))
+            .lines()
+            .filter(line -> line.matches("\\S+ [:=] .*") && !line.equals("?[?] = $2"))
+            .collect(Collectors.joining("\n"))
+            .replace("?[?]", "air_temperature[Cel]");
+    put("bare", "--mapping " + Files.writeString(folder.resolve("a.map"), offered), rows.apply(1));
+    put("bare", "", rows.apply(2));
+
+    assertThat(values("--network bare"))
+        .hasSize(2 * 24)
+        .contains("2024-07-02T15:00 air_temperature[Cel]=29.0");
+  }
+
+  @Test
   void aStationKeepsTheFormatThatWasChosenForItsExport() {
     String export =
         """
@@ -93,7 +112,10 @@ class LaterFilesIT extends CommandsOnNode {
   void theColumnsOfTheTimeAreFoundAgainWhenOthersComeBeforeThem() {
     String heading = "Time,Time,Temp (C),RH (%)";
     IntFunction<String> cells = hour -> "2024-07-%%02d %02d:07,20,70".formatted(hour);
-    put("timed", "--zone UTC --column $2=time --column $1=ignore", day(heading, 1, cells).replace("%02d", "01"));
+    put(
+        "timed",
+        "--zone UTC --column $2=time --column $1=ignore",
+        day(heading, 1, cells).replace("%02d", "01"));
     String later = day(heading, 2, cells).replace("%02d", "02");
     put("timed", "", later.replaceAll("(?m)^2024", "12.6,2024").replaceFirst("^", "Batt (V),"));
 
@@ -151,8 +173,7 @@ class LaterFilesIT extends CommandsOnNode {
     Files.delete(mapping);
     ok("put - --network hut", day("time,Hut,Temp", 2, hour -> "A,26"));
 
-    assertThat(values("--network hut --station A"))
-        .contains("2024-07-02T15:00 TMPF=26");
+    assertThat(values("--network hut --station A")).contains("2024-07-02T15:00 TMPF=26");
   }
 
   @Test

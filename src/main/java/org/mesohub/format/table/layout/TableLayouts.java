@@ -167,8 +167,8 @@ public final class TableLayouts {
         OFFER
             .matcher(question)
             .results()
-            .flatMap(
-                offer -> Stream.ofNullable(options.profiles().select(offer.group(1)).selectedProfile()))
+            .flatMap(offer ->
+                Stream.ofNullable(options.profiles().select(offer.group(1)).selectedProfile()))
             .toList();
     // The text is divided into cells before the station's choice is known.
     if (options.hints().settings().station().isEmpty()
@@ -179,7 +179,8 @@ public final class TableLayouts {
         new TableContext(options, settings.apply(offered.getFirst()), sink),
         sample ->
             ChosenProfiles.open(
-                ChosenProfiles.recalled(offered, sample).orElseThrow(() -> profileRefusal(question)),
+                ChosenProfiles.recalled(offered, sample)
+                    .orElseThrow(() -> profileRefusal(question)),
                 sample,
                 given));
   }

@@ -16,7 +16,9 @@ public final class ChosenProfiles {
 
   private ChosenProfiles() {}
 
-  /** Opens a table by a profile. One that recognizes no files itself was chosen, and is recorded. */
+  /**
+   * Opens a table by a profile. One that recognizes no files itself was chosen, and is recorded.
+   */
   public static TableSection open(Profile profile, TableSample sample, ColumnMapping given) {
     if (profile.mapping().source().matches().isEmpty()) {
       sample.context().shown.put(FORMAT, profile.name());
@@ -30,7 +32,9 @@ public final class ChosenProfiles {
     if (used.size() != 1) {
       return Optional.empty();
     }
-    sample.context().note("read with --format %s, as earlier files".formatted(used.getFirst().name()));
+    sample
+        .context()
+        .note("read with --format %s, as earlier files".formatted(used.getFirst().name()));
     return Optional.of(used.getFirst());
   }
 

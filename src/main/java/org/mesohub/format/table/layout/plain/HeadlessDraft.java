@@ -19,8 +19,8 @@ final class HeadlessDraft {
   static FormatException refusal(MappingDraft draft) {
     Table table = draft.found.table;
     draft.refuse(QUESTION);
-    draft.offer("header : none");
-    draft.uses.setting(ColumnUses.DETECTED);
+    // Corrections are remembered for later files, and a complete mapping is not.
+    draft.setting(ColumnUses.DETECTED);
     var keys = new TableKeys(draft);
     keys.station();
     if (isMixedArray(table)) {

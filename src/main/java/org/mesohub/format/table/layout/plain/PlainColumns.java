@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.plain;
 
-import org.mesohub.format.table.mapping.SensorNumbers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -39,6 +38,7 @@ import org.mesohub.format.table.layout.columns.PlainHeadings;
 import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.columns.StatedUnit;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
+import org.mesohub.format.table.mapping.SensorNumbers;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.format.table.mapping.Target.Style;
 import org.mesohub.observation.Column;

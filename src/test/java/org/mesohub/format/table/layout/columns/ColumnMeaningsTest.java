@@ -230,7 +230,8 @@ class ColumnMeaningsTest {
 
   @Test
   void anAbbreviationOfAnotherQuantityLendsNoStatistic() {
-    assertThat(read("Tx Viento=1", "Wind (km/h)=9")).startsWith("POSSIBLE wind_speed_of_gust[km/h]");
+    assertThat(read("Tx Viento=1", "Wind (km/h)=9"))
+        .startsWith("POSSIBLE wind_speed_of_gust[km/h]");
     assertThat(read("Tx aire (°C)=21")).containsExactly("CERTAIN air_temperature_maximum[Cel]");
   }
 
