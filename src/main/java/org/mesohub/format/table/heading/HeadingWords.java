@@ -16,7 +16,8 @@ import org.mesohub.observation.CustomNames;
 /** Divides a heading into the words of parts.tsv, numbers and unknown words. */
 final class HeadingWords {
   private static final Pattern CAMEL =
-      Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})|(?=Avg|Max|Min|Std|Tot|Dir|Spd|Hum)");
+      Pattern.compile(
+          "(?<=\\p{Ll})(?=\\p{Lu})|(?=Avg|Max|Min|Std|Tot|Dir|Spd|Hum)|(?i:(?<=[0-9]m)(?=min))");
   private static final Pattern TOKEN = Pattern.compile("[0-9]+(?:[.,p][0-9]+)?|\\p{L}+|%");
   private static final Pattern JOINING =
       Pattern.compile("\\??(temp|dew|hum)|wind|dir|gust|press|rain|mean|max|min");
@@ -101,10 +102,7 @@ final class HeadingWords {
     return List.of(text);
   }
 
-  /**
-   * The fewest known words that make up a text; empty if there are none. Among as many, the last
-   * word is the longest: "m min", not "mm in".
-   */
+  /** The fewest known words that make up a text; empty if there are none. */
   private static List<String> fewestWords(String text) {
     Map<Integer, List<String>> byEnd = new HashMap<>(Map.of(0, List.of()));
     for (int from = 0; from < text.length(); from++) {
@@ -113,7 +111,7 @@ final class HeadingWords {
         String word = text.substring(from, to);
         if (TAGS.containsKey(word)) {
           List<String> words = Stream.concat(before.stream(), Stream.of(word)).toList();
-          byEnd.merge(to, words, (one, other) -> one.size() <= other.size() ? one : other);
+          byEnd.merge(to, words, (one, other) -> one.size() < other.size() ? one : other);
         }
       }
     }
