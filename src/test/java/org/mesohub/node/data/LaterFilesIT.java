@@ -2,15 +2,16 @@ package org.mesohub.node.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.Locale;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -69,10 +70,52 @@ class LaterFilesIT extends CommandsOnNode {
   }
 
   @Test
+  void theMappingThatIsOfferedForATableWithoutAHeadingLasts(@TempDir Path folder)
+      throws IOException {
+    IntFunction<String> rows = day -> day("", day, hour -> "2001," + number(air(hour))).strip();
+    String offered =
+        heldBack("bare", "--zone UTC", rows.apply(1))
+            .lines()
+            .filter(line -> line.matches("\\S+ [:=] .*") && !line.equals("?[?] = $2"))
+            .collect(Collectors.joining("\n"))
+            .replace("?[?]", "air_temperature[Cel]");
+    put("bare", "--mapping " + Files.writeString(folder.resolve("a.map"), offered), rows.apply(1));
+    put("bare", "", rows.apply(2));
+
+    assertThat(values("--network bare"))
+        .hasSize(2 * 24)
+        .contains("2024-07-02T15:00 air_temperature[Cel]=29.0");
+  }
+
+  @Test
+  void aStationKeepsTheFormatThatWasChosenForItsExport() {
+    String export =
+        """
+        \t\tTemp\tHi\tLow\tOut\tWind
+        Date\tTime\tOut\tTemp\tTemp\tHum\tSpeed
+        DAY/11/2023\t13:30\t13.6\t13.8\t12.9\t34\t4.8
+        DAY/11/2023\t13:40\t13.5\t13.6\t12.9\t34\t3.2
+        """;
+    put("davis", "--zone UTC --format weatherlink-kmh", export.replace("DAY", "28"));
+    put("davis", "", export.replace("DAY", "29"));
+    Run other = run(ops, "put - --network davis --station Y", export.replace("DAY", "29"), false);
+    put("davis", "--zone UTC --format weatherlink-ms", export.replace("DAY", "30"));
+
+    assertThat(values("--network davis --var wind_speed"))
+        .contains("2023-11-29T13:30 wind_speed[km/h]=4.8");
+    assertThat(other.err()).contains("does not state its units");
+    assertThat(heldBack("davis", "", export.replace("DAY", "27")))
+        .contains("does not state its units");
+  }
+
+  @Test
   void theColumnsOfTheTimeAreFoundAgainWhenOthersComeBeforeThem() {
     String heading = "Time,Time,Temp (C),RH (%)";
     IntFunction<String> cells = hour -> "2024-07-%%02d %02d:07,20,70".formatted(hour);
-    put("timed", "--zone UTC --column $2=time --column $1=ignore", day(heading, 1, cells).replace("%02d", "01"));
+    put(
+        "timed",
+        "--zone UTC --column $2=time --column $1=ignore",
+        day(heading, 1, cells).replace("%02d", "01"));
     String later = day(heading, 2, cells).replace("%02d", "02");
     put("timed", "", later.replaceAll("(?m)^2024", "12.6,2024").replaceFirst("^", "Batt (V),"));
 
@@ -130,8 +173,7 @@ class LaterFilesIT extends CommandsOnNode {
     Files.delete(mapping);
     ok("put - --network hut", day("time,Hut,Temp", 2, hour -> "A,26"));
 
-    assertThat(values("--network hut --station A"))
-        .contains("2024-07-02T15:00 TMPF=26");
+    assertThat(values("--network hut --station A")).contains("2024-07-02T15:00 TMPF=26");
   }
 
   @Test

@@ -16,7 +16,8 @@ import org.mesohub.observation.CustomNames;
 /** Divides a heading into the words of parts.tsv, numbers and unknown words. */
 final class HeadingWords {
   private static final Pattern CAMEL =
-      Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})|(?=Avg|Max|Min|Std|Tot|Dir|Spd|Hum)");
+      Pattern.compile(
+          "(?<=\\p{Ll})(?=\\p{Lu})|(?=Avg|Max|Min|Std|Tot|Dir|Spd|Hum)|(?i:(?<=[0-9]m)(?=min))");
   private static final Pattern TOKEN = Pattern.compile("[0-9]+(?:[.,p][0-9]+)?|\\p{L}+|%");
   private static final Pattern JOINING =
       Pattern.compile("\\??(temp|dew|hum)|wind|dir|gust|press|rain|mean|max|min");

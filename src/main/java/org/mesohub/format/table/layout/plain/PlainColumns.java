@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.plain;
 
-import org.mesohub.format.table.mapping.SensorNumbers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -39,6 +38,7 @@ import org.mesohub.format.table.layout.columns.PlainHeadings;
 import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.columns.StatedUnit;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
+import org.mesohub.format.table.mapping.SensorNumbers;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.format.table.mapping.Target.Style;
 import org.mesohub.observation.Column;
@@ -281,9 +281,11 @@ final class PlainColumns {
     var unread = new UnreadUnits(table);
     guesses.replaceAll((index, guess) -> {
       Meaning meaning = meanings.next();
-      if (corrections.statedUnit(index).isEmpty()
+      boolean isGiven =
+          !corrections.statedUnit(index).isEmpty()
+              || !corrections.units.unitOf(meaning.column()).isEmpty();
+      if (!isGiven
           && meaning.certainty() == Certainty.LIKELY
-          && corrections.units.unitOf(meaning.column()).isEmpty()
           && !StatedUnit.of(table, index).confirms(meaning.column())) {
         meaning = unread.checked(meaning);
       }
@@ -302,7 +304,7 @@ final class PlainColumns {
                 List.of(),
                 air);
       }
-      if (!corrections.statedUnit(index).isEmpty() && !meaning.lacksUnit()) {
+      if (isGiven && !meaning.lacksUnit()) {
         withGivenUnit.add(reference);
       }
       ColumnGuess decided = decide(reference, names.headings.heading(index), guess, meaning);
