@@ -212,6 +212,22 @@ class LaterFilesIT extends CommandsOnNode {
         .contains("2024-07-03T15:00 soil_temperature[Cel]@-0.1=15.5");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --station X"})
+  void aLoggersExportKeepsItsOrderOfDayAndMonth(String station) {
+    String network = "order" + station.length();
+    String export =
+        """
+        "#","Date Time, GMT+00:00","Temp, °C (LGR S/N: 77, SEN S/N: 1)"
+        1,%s/2016 13:00:00,26.2
+        """;
+    ok("put - --network " + network + station, export.formatted("21/06"));
+    ok("put - --network " + network + station, export.formatted("02/07"));
+
+    assertThat(values("--network " + network + " --var air_temperature"))
+        .contains("2016-07-02T13:00 air_temperature[Cel]=26.2");
+  }
+
   @Test
   void theRemainingOneOfEqualHeadingsIsAskedAboutOnce() {
     put("gone", SOIL, day(TWO, 1, LaterFilesIT::twoTemperatures));

@@ -56,6 +56,7 @@ record PutRecording(
       // A profile defines its columns, and only the sender can tell its tables' stations apart.
       if (recall.stations.contains("")
           || (settings.isEmpty()
+              && table.settings().isEmpty()
               && !recall.isListed
               && sensors.stream().noneMatch(one -> one.basis().decides()))) {
         return notices;

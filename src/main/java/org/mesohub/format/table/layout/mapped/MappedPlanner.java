@@ -89,7 +89,11 @@ public final class MappedPlanner {
   public static TableSection open(
       String profile, ColumnMapping mapping, TableSample sample, ColumnMapping given) {
     var found = new FoundTable(new MappedHeader(mapping, true).table(sample), ExportKind.NONE);
-    found.corrections = new MappingOverrides(found.table, given, profile, "");
+    String titled =
+        sample.context().settings().station().isEmpty()
+            ? new MappedHeader(mapping, true).titles(found.table).getOrDefault("station", "")
+            : "";
+    found.corrections = new MappingOverrides(found.table, given, profile, titled);
     TableSection section = new MappedPlanner(profile, mapping, found, null).open();
     if (!mapping.isStationList()) {
       requireDistinct(found, found.corrections, mapping);

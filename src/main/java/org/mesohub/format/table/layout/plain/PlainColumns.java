@@ -188,7 +188,6 @@ final class PlainColumns {
     ColumnGuess kept = orRunning(draft.reference(index), heading, sensor, guess);
     if (kept.basis() == Basis.NONE) {
       names.synonyms.remove(index);
-      names.formerColumns.remove(index);
     }
     return kept;
   }
@@ -237,9 +236,6 @@ final class PlainColumns {
   /** Null for a column that is ignored. */
   private @Nullable ColumnGuess corrected(int index, ColumnGuess detected) {
     unitless.remove(index);
-    if (!corrections.wasDetected(draft.reference(index))) {
-      names.formerColumns.remove(index);
-    }
     Column target = corrections.target(index);
     if (target == null) {
       return null;
@@ -470,13 +466,6 @@ final class PlainColumns {
     Column own = renamed.get(index);
     if (own != null) {
       table.context().sink().moved(own, column);
-    }
-    Column former = names.formerColumns.get(index);
-    // A summary has also moved in time, which only a replacing put can follow.
-    if (former != null
-        && period == RowPeriod.INSTANT
-        && VariableDictionary.variable(column.variable()).isPresent()) {
-      table.context().sink().moved(former, column);
     }
   }
 

@@ -2,10 +2,8 @@ package org.mesohub.format.table.layout.plain;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -36,9 +34,6 @@ final class WholeNames {
 
   /** The columns that only a synonym identifies. */
   final Set<Integer> synonyms = new HashSet<>();
-
-  /** Where releases that read each heading alone stored a column, if that differs. */
-  final Map<Integer, Column> formerColumns = new TreeMap<>();
 
   final PlainHeadings headings;
   private final Table table;
@@ -108,14 +103,10 @@ final class WholeNames {
     if (guess.basis() == Basis.NONE && export.mayBeHttpTable()) {
       return guess.with(ColumnNames.withIntervalOfName(guess.column()));
     }
-    Column alone = guess.column();
     boolean isUnknown = guess.basis() == Basis.NONE;
     guess = export.isCsv() ? guess : headings.inContext(heading, guess);
     if (isUnknown && guess.basis() == Basis.NAME) {
       synonyms.add(index);
-    }
-    if (guess.basis() == Basis.NAME && !alone.variable().equals(guess.column().variable())) {
-      formerColumns.put(index, alone);
     }
     if (guess.basis() != Basis.NAME) {
       return guess;
