@@ -153,7 +153,7 @@ sensors() {
   printf 'time,Temp,tips\n2024-02-01 12:00,28,1\n' >sensors.csv
   mesohub put sensors.csv --network lab --station A --zone +02:00 --units metric --column 'tips=rain mm * 0.2'
   mesohub sensors set lab/A Temp=degF --apply
-  mesohub answers set --network lab 'air_temperature[Cel] = outside' 'relative_humidity[%] = humidity'
+  mesohub sensors set --network lab 'outside=air_temperature[Cel]' 'humidity=relative_humidity[%]'
   printf '%s\n' '°C,entity_id=outside,station=B value=4 1704067200000000000' '%,entity_id=humidity,station=B value=50 1704070800000000000' >held.lp
   mesohub put held.lp --network lab
 }

@@ -10,9 +10,18 @@ import org.mesohub.proto.v1.SetSensorsResponse;
 public interface Sensors {
   ListSensorsResponse list(NetworkScope scope, ListSensorsRequest request);
 
-  /** Needs the leader. */
-  SetSensorsResponse set(NetworkScope scope, String principal, SetSensorsRequest request);
+  /**
+   * Needs the leader.
+   *
+   * @param curates false for a caller who may only say what a network's fields of senders mean
+   */
+  SetSensorsResponse set(
+      NetworkScope scope, String principal, boolean curates, SetSensorsRequest request);
 
-  /** Needs the leader. Returns the number of records that it has removed. */
-  int forget(NetworkScope scope, ForgetSensorsRequest request);
+  /**
+   * Needs the leader. Returns the number of records that it has removed.
+   *
+   * @param curates false for a caller who may only remove what a whole network remembers
+   */
+  int forget(NetworkScope scope, boolean curates, ForgetSensorsRequest request);
 }

@@ -14,7 +14,6 @@ import java.util.function.Function;
 import org.mesohub.UsageException;
 import org.mesohub.cli.admin.AccessCommand;
 import org.mesohub.cli.admin.AlertsCommand;
-import org.mesohub.cli.admin.AnswersCommand;
 import org.mesohub.cli.admin.CertCommand;
 import org.mesohub.cli.admin.ClusterCommand;
 import org.mesohub.cli.admin.CompactCommand;
@@ -98,7 +97,6 @@ public final class Cli {
     commands.put("stations", StationsCommand::new);
     commands.put("overview", OverviewCommand::new);
     commands.put("sensors", SensorsCommand::new);
-    commands.put("answers", AnswersCommand::new);
     commands.put("console", ConsoleCommand::new);
     commands.put("alerts", AlertsCommand::new);
     commands.put("station", StationCommand::new);

@@ -1,5 +1,8 @@
 package org.mesohub.format;
 
+import org.mesohub.format.table.mapping.ColumnMapping;
+import java.util.stream.Collectors;
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,5 +27,49 @@ public final class FieldNames {
         .sorted(
             Comparator.comparing(column -> column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT)))
         .toList();
+  }
+
+  /** The command that gives a field of a network's senders a meaning. */
+  public static String command(String network, String field, String meaning) {
+    return "mesohub sensors set --network %s %s"
+        .formatted(shellWord(network), shellWord(field + "=" + meaning));
+  }
+
+  public static String command(String network, String field, Column column) {
+    boolean isOwn =
+        ColumnText.choice(column.variable()).isEmpty()
+            && column.equals(ColumnText.own(field).untimed());
+    return command(network, field, isOwn ? "own" : ColumnText.label(column));
+  }
+
+  /**
+   * Words a question about a field with the commands that answer it.
+   *
+   * @param proposal lines of a mapping, like each of the choices; empty for none
+   */
+  public static String asked(
+      String network, String field, String reason, String proposal, List<String> choices) {
+    String commands =
+        (proposal.isEmpty() ? choices : List.of(proposal))
+            .stream()
+                .map(lines -> ColumnMapping.parse(lines + "\ncolumns : detected"))
+                .map(mapping -> command(network, field, mapping))
+                .collect(Collectors.joining(" or "));
+    return "%s; it is stored as it is until you run: %s".formatted(reason, commands);
+  }
+
+  private static String command(String network, String field, ColumnMapping answer) {
+    Column column = answer.values().values().stream().findFirst().orElse(null);
+    BigDecimal factor = answer.scales().values().stream().findFirst().orElse(null);
+    if (column == null) {
+      return command(network, field, "ignore");
+    }
+    return factor == null
+        ? command(network, field, column)
+        : command(network, field, ColumnText.label(column) + " * " + factor.toPlainString());
+  }
+
+  private static String shellWord(String word) {
+    return word.matches("[\\w.-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

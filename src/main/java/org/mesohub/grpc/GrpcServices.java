@@ -17,7 +17,6 @@ import org.mesohub.api.Sensors;
 import org.mesohub.api.SharedPeers;
 import org.mesohub.api.access.NetworkDescriptions;
 import org.mesohub.api.admission.RelayTurns;
-import org.mesohub.api.settings.RememberedAnswers;
 import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.ObjectReadLimiter;
 import org.mesohub.grpc.call.ProxiedCallers;
@@ -26,7 +25,6 @@ import org.mesohub.grpc.legacy.LegacyAccessPolicy;
 import org.mesohub.grpc.legacy.LegacyService;
 import org.mesohub.grpc.peer.FederationService;
 import org.mesohub.grpc.service.AlertApi;
-import org.mesohub.grpc.service.AnswerApi;
 import org.mesohub.grpc.service.BackupApi;
 import org.mesohub.grpc.service.CallContexts;
 import org.mesohub.grpc.service.CheckApi;
@@ -73,7 +71,6 @@ public record GrpcServices(
     Supplier<List<String>> mqtt,
     Supplier<List<String>> problems,
     NetworkDescriptions networks,
-    @Nullable RememberedAnswers answers,
     @Nullable Sensors sensors,
     @Nullable ConsoleApi consoles) {
   public GrpcServices {}
@@ -103,7 +100,6 @@ public record GrpcServices(
         List::of,
         List::of,
         NetworkDescriptions.NONE,
-        null,
         null,
         null);
   }
@@ -156,9 +152,6 @@ public record GrpcServices(
     services.add(ObjectCalls.of(context, node, limiter));
     services.add(BackupApi.of(context, node));
     services.add(LegacyService.of(context, node, policies, results, legacyPolicy(), limiter));
-    if (answers != null) {
-      services.add(new AnswerApi(vertx, answers).service(context));
-    }
     if (sensors != null) {
       services.add(new SensorApi(vertx, sensors).service(context));
     }

@@ -225,7 +225,6 @@ final class Ports {
             mqtt,
             () -> Stream.concat(problems.get().stream(), withheld.get().stream()).toList(),
             networks,
-            answers,
             sensors,
             new ConsoleApi(vertx, keys, this::consolePorts));
     var listener =

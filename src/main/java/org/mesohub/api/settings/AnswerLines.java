@@ -147,44 +147,6 @@ public final class AnswerLines {
         .toList();
   }
 
-  /** Groups lines by the field that each names. Fails as INVALID for any other line. */
-  static Map<String, String> byField(String text) {
-    var fields = new LinkedHashMap<String, String>();
-    // One by one, because the fields of different senders may be the same variable.
-    for (MappingLine line : text.lines().flatMap(one -> of(one).stream()).toList()) {
-      Set<String> variables = parse(line.text()).values().keySet();
-      String field = String.join("|", line.columns());
-      if (!(line.key().matches("ignore|scale\\s.*")
-              || (line.assigns() && variables.contains(field)))
-          || field.matches("\\$.*|.*[*?|].*")) {
-        throw ApiException.invalid(
-            "'%s' does not describe one field by its name; write 'VARIABLE[UNIT] = FIELD', 'scale FIELD : FACTOR' or 'ignore : FIELD'"
-                .formatted(line.text()));
-      }
-      fields.merge(field, line.text(), (a, b) -> a + "\n" + b);
-    }
-    fields.values().forEach(AnswerLines::parse);
-    return fields;
-  }
-
-  /** What may be a mistake in the lines for a field. */
-  static List<String> warnings(String field, String lines) {
-    ColumnMapping mapping = parse(lines);
-    List<String> warnings = new ArrayList<>(mapping.warnings());
-    for (Target target : mapping.targets()) {
-      String name = target.column().variable();
-      if (target.style() == Target.Style.USUAL && VariableDictionary.variable(name).isEmpty()) {
-        warnings.add(
-            "'%s' is not a known variable, so field '%s' becomes a column of your own; if that is not intended, set it again with the variable's full name"
-                .formatted(name, field));
-      }
-    }
-    if (field.contains(",")) {
-      warnings.add("'%s' is read as one field; write a line for each field".formatted(field));
-    }
-    return warnings;
-  }
-
   /** Whether lines say what a column is; an empty reference stands for the times. */
   public static boolean settles(String text, String reference, List<String> headings) {
     String wanted = heading(reference, headings);

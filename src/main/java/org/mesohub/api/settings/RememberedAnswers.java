@@ -1,6 +1,6 @@
 package org.mesohub.api.settings;
 
-import java.math.BigDecimal;
+import java.util.function.Predicate;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NetworkScope;
-import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.StoredSensors;
 import org.mesohub.proto.v1.RememberedAnswer;
@@ -112,20 +111,6 @@ public final class RememberedAnswers {
         .collect(Collectors.joining("\n"));
   }
 
-  /** The answers within a scope, under their networks' current names; an empty name selects all. */
-  public List<RememberedAnswer> list(NetworkScope scope, String network) {
-    if (!network.isEmpty()) {
-      require(scope, network);
-    }
-    return all.get().stream()
-        .filter(one ->
-            network.isEmpty()
-                ? permits(scope, one.getNetwork())
-                : isSame(one.getNetwork(), network))
-        .map(one -> one.toBuilder().setNetwork(canonical.apply(one.getNetwork())).build())
-        .toList();
-  }
-
   /**
    * Adds lines and zones to an answer, in place of those that they contradict. Returns its id.
    *
@@ -151,7 +136,10 @@ public final class RememberedAnswers {
     RememberedAnswer answer = next.clearLines().addAllLines(merged).putAllZones(zones).build();
     requireRoom(answer, all.get(), BYTES_MAX, "the cluster");
     requireRoom(
-        answer, list(NetworkScope.ALL, name), NETWORK_BYTES_MAX, "network '" + network + "'");
+        answer,
+        all.get().stream().filter(one -> isSame(one.getNetwork(), name)).toList(),
+        NETWORK_BYTES_MAX,
+        "network '" + network + "'");
     settings.update(
         KIND,
         answer.getId(),
@@ -177,84 +165,60 @@ public final class RememberedAnswers {
             .sum();
     if (others + answer.getSerializedSize() > bytesMax) {
       throw ApiException.invalid(
-          "the answers of %s would exceed %d KiB; remove some with 'mesohub answers forget'"
+          "the answers of %s would exceed %d KiB; remove some with 'mesohub sensors forget'"
               .formatted(owner, bytesMax >> 10));
     }
   }
 
-  /** Stores what fields of senders mean, and describes the change. */
-  public String setFields(NetworkScope scope, String network, String lines) {
-    Map<String, String> fields = AnswerLines.byField(lines);
-    if (network.isBlank() || fields.isEmpty()) {
-      throw ApiException.invalid(
-          "an answer needs a network, and a line such as 'air_temperature[Cel] = temperature'");
-    }
-    require(scope, network);
-    var text = new StringBuilder();
-    fields.forEach((field, own) -> text.append(setField(network, field, own)));
-    return text + "later messages are read accordingly; stored values keep their columns";
+  /**
+   * Removes parts of an answer. The records that puts derived from them no longer decide. What
+   * curators have said stays.
+   *
+   * @param lines those that remain
+   * @param zones the stations whose zones remain
+   * @param derived selects the headings and settings of those records
+   */
+  public synchronized void retain(
+      String id, List<String> lines, Set<String> zones, Predicate<String> derived) {
+    settings.update(
+        KIND, id, old -> old == null ? null : retained(old, lines, zones, derived));
   }
 
-  /** A field keeps its scale when only its variable changes. */
-  private synchronized String setField(String network, String field, String own) {
-    List<String> key = List.of(field);
-    List<String> warnings = AnswerLines.warnings(field, own);
-    ColumnMapping stated = AnswerLines.parse(own);
-    String kept = "";
-    if (stated.scales().isEmpty() && !stated.values().isEmpty()) {
-      for (BigDecimal factor : AnswerLines.parse(lines(network, key)).scales().values()) {
-        kept = "scale " + field + " : " + factor.toPlainString();
-        warnings.add("'%s' still applies; set the factor 1 to end it".formatted(kept));
-      }
-    }
-    String id = add(network, key, own + "\n" + kept, Map.of(), Set.of(), "");
-    return "remembered field '%s' of network '%s' as answer %s\n".formatted(field, network, id)
-        + warnings.stream().map(one -> "warning: " + one + "\n").collect(Collectors.joining());
-  }
-
-  /** Removes an answer, and describes the change. */
-  public synchronized String forget(NetworkScope scope, String id) {
-    if (list(scope, "").stream().noneMatch(one -> one.getId().equals(id))) {
-      throw new ApiException(
-          ApiException.Reason.NOT_FOUND,
-          "no answer has the id '" + id + "'; see 'mesohub answers list'");
-    }
-    settings.update(KIND, id, old -> old == null ? null : withoutAnswers(old));
-    return "forgot answer " + id + "; stored values keep their columns";
-  }
-
-  /** The records that puts derived from the answers go with them. What curators have said stays. */
-  private static @Nullable RememberedAnswer withoutAnswers(RememberedAnswer old) {
-    StoredSensors stored = SensorCodec.read(old);
-    if (stored.getEntriesList().stream().noneMatch(StoredSensors.Entry::hasChange)) {
-      return null;
-    }
-    StoredSensors.Builder kept = stored.toBuilder().clearReachesConsoles().clearReplaced();
-    for (StoredSensors.Entry.Builder entry : kept.getEntriesBuilderList()) {
+  private @Nullable RememberedAnswer retained(
+      RememberedAnswer old, List<String> lines, Set<String> zones, Predicate<String> derived) {
+    RememberedAnswer.Builder next = old.toBuilder().clearLines().addAllLines(lines);
+    StoredSensors.Builder records = SensorCodec.read(old).toBuilder().clearReplaced();
+    for (StoredSensors.Entry.Builder entry : records.getEntriesBuilderList()) {
       if (!entry.hasChange()) {
-        entry
-            .clearSettings()
-            .getSensorsBuilderList()
+        Set.copyOf(entry.getSettingsMap().keySet()).stream()
+            .filter(derived)
+            .forEach(entry::removeSettings);
+        entry.getSensorsBuilderList().stream()
+            .filter(one -> derived.test(one.getHeading()))
             .forEach(one -> one.setBasis(StoredSensors.Sensor.Basis.OPEN));
       }
     }
-    return old.toBuilder()
-        .clearLines()
-        .clearZones()
-        .clearConfirmed()
-        .setRecords(kept.build().toByteString())
-        .build();
+    var table = new RecordedTable(old, records.build(), this.records.current(old.getNetwork()));
+    for (String id : old.getZonesMap().keySet()) {
+      List<String> station = List.of(table.current().apply(id));
+      if (!zones.contains(id)) {
+        next.removeZones(id);
+        // The zone of a table's first station is recorded for the network.
+        if (table.lists(station) && table.settings(station).containsKey("zone")) {
+          records.addEntriesBuilder().addAllStations(station).putSettings("zone", "");
+        }
+      }
+    }
+    if (!hasAnswers(next.build())) {
+      next.clearConfirmed();
+      records.clearReachesConsoles();
+    }
+    return SensorStore.orNone(next.setRecords(records.build().toByteString()).build());
   }
 
   /** Whether a scope includes a network under any of its names. */
   public boolean permits(NetworkScope scope, String network) {
     return scope.isAll() || scope.networks().stream().anyMatch(one -> isSame(one, network));
-  }
-
-  private void require(NetworkScope scope, String network) {
-    if (!permits(scope, network)) {
-      throw scope.forbidden("network '" + network + "'");
-    }
   }
 
   private boolean isSame(String network, String other) {

@@ -381,6 +381,24 @@ public final class SensorStore implements SensorRecords {
     }
   }
 
+  /**
+   * Notes a meaning that stored values of a field have, before an answer replaces it. As an undone
+   * change it reads no input, and lets a later correction find those values.
+   */
+  public void keepFormer(RecordedTable field, SensorRecord former) {
+    if (SensorCodec.canStore(former)
+        && field.given(former, "", true).stream().noneMatch(former::agreesWith)) {
+      StoredSensors.Entry.Builder entry =
+          StoredSensors.Entry.newBuilder().addSensors(SensorCodec.write(former));
+      entry
+          .getChangeBuilder()
+          .setFromUs(TimeRange.ALL.fromMicros())
+          .setToUs(TimeRange.ALL.toMicros())
+          .setUndone(true);
+      update(field, latest -> latest.stored().toBuilder().addEntries(entry).build());
+    }
+  }
+
   /** The new columns of held values that a correction names by their field or by their column. */
   private List<HeldField> movedHeld(RecordedTable table, Said said) {
     String network = network(table);
@@ -569,7 +587,7 @@ public final class SensorStore implements SensorRecords {
         });
   }
 
-  private static @Nullable RememberedAnswer orNone(RememberedAnswer register) {
+  static @Nullable RememberedAnswer orNone(RememberedAnswer register) {
     return register.getRecords().isEmpty() && !RememberedAnswers.hasAnswers(register)
         ? null
         : register;

@@ -1,5 +1,7 @@
 package org.mesohub.cli.station;
 
+import org.mesohub.proto.v1.ListSensorsResponse;
+import java.util.ArrayList;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -48,6 +50,9 @@ import picocli.CommandLine.Parameters;
         "List and correct what the headings and fields of a station mean, also in its stored values.",
     synopsisSubcommandLabel = "(list | set | gauge | forget)")
 public record SensorsCommand(Console console) implements Runnable {
+  private static final String TABLE_HELP =
+      "Only this table, as the list shows it, or 'senders' for the fields of senders.";
+
   /** A station, or a whole network. */
   static final class Owner {
     @Option(
@@ -110,8 +115,9 @@ public record SensorsCommand(Console console) implements Runnable {
               .setNetwork(owner.network)
               .setStation(owner.station)
               .build();
-      List<SensorInfo> sensors =
-          client.call(SensorServiceGrpcClient.List, request).getSensorsList();
+      ListSensorsResponse found = client.call(SensorServiceGrpcClient.List, request);
+      List<SensorInfo> sensors = new ArrayList<>(found.getSensorsList());
+      sensors.addAll(found.getRememberedList());
       if (list.isTable()) {
         output.print(
             console,
@@ -232,7 +238,7 @@ public record SensorsCommand(Console console) implements Runnable {
               names = "--table",
               paramLabel = "ID",
               defaultValue = "",
-              description = "Only the heading of this table, as the list shows it.")
+              description = TABLE_HELP)
           String table,
       @Option(
               names = "--source",
@@ -369,11 +375,13 @@ public record SensorsCommand(Console console) implements Runnable {
   void forget(
       @Mixin ConnectionOptions connection,
       @Mixin Owner owner,
+      @Option(names = "--table", paramLabel = "ID", defaultValue = "", description = TABLE_HELP)
+          String table,
       @Parameters(
               arity = "1..*",
               paramLabel = "[STATION] NAME",
               description =
-                  "A heading or field, zone, or * for all. With --network, name a station by --station.")
+                  "A heading, a field, a setting such as zone, or * for all. With --network, name a station by --station.")
           List<String> arguments) {
     List<String> names = owner.take(arguments, owner.network.isEmpty());
     if (names.isEmpty()) {
@@ -385,6 +393,7 @@ public record SensorsCommand(Console console) implements Runnable {
           ForgetSensorsRequest.newBuilder()
               .setNetwork(owner.network)
               .setStation(owner.station)
+              .setTable(table)
               .addAllNames(names)
               .build();
       line(

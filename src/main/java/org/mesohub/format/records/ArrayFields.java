@@ -89,7 +89,7 @@ final class ArrayFields {
     }
     if (!unread.isEmpty()) {
       sink.warn(
-          "numbers in an array are not read, such as %s; name them so in a mapping or with 'mesohub answers set'"
+          "numbers in an array are not read, such as %s; name them so in a mapping or with 'mesohub sensors set --network NETWORK'"
               .formatted(FieldText.quote(unread)));
     } else if (row.values.size() > fieldsBefore) {
       row.values.remove(array);

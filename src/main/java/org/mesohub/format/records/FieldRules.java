@@ -1,5 +1,6 @@
 package org.mesohub.format.records;
 
+import org.mesohub.format.FieldNames;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -7,7 +8,6 @@ import java.util.stream.Stream;
 import org.mesohub.format.FieldChanges;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.layout.columns.LoneHeading;
 import org.mesohub.format.table.layout.columns.Proposals;
@@ -51,12 +51,15 @@ record FieldRules(ColumnMapping mapping, ReaderOptions options, Set<String> matc
   }
 
   /** A field's column, or with a warning its next free sensor. */
-  static Column distinct(String field, Column column, SensorNumbers sensors, RowSink sink) {
+  Column distinct(String field, Column column, SensorNumbers sensors, RowSink sink) {
     Column free = sensors.distinct(column);
     if (!free.equals(column)) {
       sink.warn(
-          "'%s' is a further sensor of %s, and takes the first one's place in a message without that; give 'mesohub answers set' the line '%s = %1$s'"
-              .formatted(field, column.variable(), ColumnNames.describe(free)));
+          "'%s' is a further sensor of %s, and takes the first one's place in a message without that; to keep it apart, run: %s"
+              .formatted(
+                  field,
+                  column.variable(),
+                  FieldNames.command(options.defaultNetwork(), field, free)));
     }
     return free;
   }

@@ -226,7 +226,7 @@ final class SenderTable {
     }
     found.forEach((name, column) ->
         row.put(
-            heading(new Source(name, FieldRules.distinct(name, column, sensors, sink))),
+            heading(new Source(name, rules.distinct(name, column, sensors, sink))),
             reading.value(name)));
     if (row.values.size() > keys) {
       table.add(row);

@@ -53,12 +53,16 @@ public interface Authenticator {
             Refusal.of(failure));
   }
 
-  /** As {@link #admit}, for the call at a path. For alert rules, admin includes curate. */
+  /**
+   * As {@link #admit}, for the call at a path. For alert rules, admin includes curate. The service
+   * of sensors decides itself what a caller with only put may do.
+   */
   @Internal
   default Principal admitCall(String path, MultiMap headers, @Nullable Right right) {
-    if (right == Right.CURATE && path.startsWith("/mesohub.v1.AlertService/")) {
+    boolean isOfSensors = path.startsWith("/mesohub.v1.SensorService/");
+    if (right == Right.CURATE && (isOfSensors || path.startsWith("/mesohub.v1.AlertService/"))) {
       try {
-        return admit(headers, Right.ADMIN);
+        return admit(headers, isOfSensors ? Right.PUT : Right.ADMIN);
       } catch (ApiException e) {
         if (e.reason() != ApiException.Reason.FORBIDDEN) {
           throw e;

@@ -1,5 +1,6 @@
 package org.mesohub.grpc.service;
 
+import org.mesohub.api.NetworkScope;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
@@ -39,7 +40,7 @@ public record SensorApi(Vertx vertx, Sensors sensors) {
 
   private Future<ListSensorsResponse> list(Principal by, ListSensorsRequest request) {
     return onWorker(() ->
-        sensors.list(AnswerApi.scope(by), request).toBuilder()
+        sensors.list(scope(by), request).toBuilder()
             .addAllVariables(VariableChoices.all())
             .build());
   }
@@ -50,14 +51,29 @@ public record SensorApi(Vertx vertx, Sensors sensors) {
           ApiException.Reason.FORBIDDEN,
           "correcting stored values needs the right 'delete'; nothing was changed: use a token that has it, or change only the record");
     }
-    return onWorker(() -> sensors.set(AnswerApi.scope(by), by.name(), request));
+    return onWorker(() -> sensors.set(scope(by), by.name(), curates(by), request));
   }
 
   private Future<ForgetSensorsResponse> forget(Principal by, ForgetSensorsRequest request) {
     return onWorker(() ->
         ForgetSensorsResponse.newBuilder()
-            .setForgotten(sensors.forget(AnswerApi.scope(by), request))
+            .setForgotten(sensors.forget(scope(by), curates(by), request))
             .build());
+  }
+
+  private static boolean curates(Principal by) {
+    return by.rights().contains(Right.CURATE);
+  }
+
+  private static NetworkScope scope(Principal by) {
+    NetworkScope scope = by.caller().scope();
+    if (scope.publicOnly()
+        || (by.rights().contains(Right.PEER) && !by.rights().contains(Right.ADMIN))) {
+      throw new ApiException(
+          ApiException.Reason.FORBIDDEN,
+          "peers and anonymous readers have no access to sensor records; send a user's token");
+    }
+    return scope;
   }
 
   private <T> Future<T> onWorker(Supplier<T> work) {

@@ -1,11 +1,11 @@
 package org.mesohub.grpc.web;
 
+import org.mesohub.proto.v1.Preview;
+import org.mesohub.format.FieldNames;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.grpc.common.GrpcStatus;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.grpc.InfluxState;
@@ -20,10 +20,6 @@ import org.mesohub.proto.v1.PutResponse;
  */
 final class InfluxResponse extends TranscodedPutResponse {
   private static final int REJECTS_SHOWN_MAX = 5;
-
-  /** The next step that a question names for files. */
-  private static final Pattern OPTIONS_OF_PUT =
-      Pattern.compile("(?:confirm it with --accept, or )?answer on a terminal or with --mapping");
 
   private final UploadBody body;
   private final InfluxReply reply;
@@ -62,12 +58,24 @@ final class InfluxResponse extends TranscodedPutResponse {
     }
   }
 
+  /** A sender has none of the options that the warning names for files. */
+  private String asked(Preview.Question question) {
+    return FieldNames.asked(
+        network,
+        question.getColumn(),
+        question.getReason(),
+        question.getProposal(),
+        question.getChoicesList().stream().map(Preview.Choice::getValue).toList());
+  }
+
   @Override
   void report(PutResponse done) {
-    String step = "answer with mesohub answers set --network " + network + " LINE";
     List<String> warnings = new ArrayList<>(done.getWarningsList());
-    warnings.replaceAll(
-        text -> OPTIONS_OF_PUT.matcher(text).replaceAll(Matcher.quoteReplacement(step)));
+    for (Preview.Question question : done.getQuestionsList()) {
+      if (!question.getColumn().isEmpty()) {
+        warnings.replaceAll(text -> text.startsWith(question.getReason()) ? asked(question) : text);
+      }
+    }
     warnings.forEach(text -> state.log(network, text));
     if (done.getRejected() + done.getRejectedCells() == 0) {
       if (done.getCorrected() > 0) {

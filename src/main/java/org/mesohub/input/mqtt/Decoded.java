@@ -1,12 +1,12 @@
 package org.mesohub.input.mqtt;
 
+import org.mesohub.format.FieldNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.config.MqttSettings.Subscription;
 import org.mesohub.format.Question;
@@ -98,14 +98,12 @@ final class Decoded implements RowSink {
       warn(question.reason());
       return;
     }
-    String lines =
-        question.proposal().isEmpty()
-            ? question.choices().stream()
-                .map(Question.Choice::value)
-                .collect(Collectors.joining("\" or \""))
-            : question.proposal();
     warn(
-        "%s; it is stored as it is until you answer: mesohub answers set --network %s \"%s\""
-            .formatted(question.reason(), subscription.network(), lines.replace("\n", "\" \"")));
+        FieldNames.asked(
+            subscription.network(),
+            question.column(),
+            question.reason(),
+            question.proposal(),
+            question.choices().stream().map(Question.Choice::value).toList()));
   }
 }

@@ -9,7 +9,6 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.mesohub.proto.contract.ContractProto;
 import org.mesohub.proto.v1.Alerts;
-import org.mesohub.proto.v1.Answers;
 import org.mesohub.proto.v1.BackupProto;
 import org.mesohub.proto.v1.Checks;
 import org.mesohub.proto.v1.Cluster;
@@ -37,7 +36,6 @@ class LeaderMethodTest {
             Reports.getDescriptor().findServiceByName("ReportService"),
             Checks.getDescriptor().findServiceByName("CheckService"),
             Alerts.getDescriptor().findServiceByName("AlertService"),
-            Answers.getDescriptor().findServiceByName("AnswerService"),
             Sensors.getDescriptor().findServiceByName("SensorService"),
             Consoles.getDescriptor().findServiceByName("ConsoleService"),
             Cluster.getDescriptor().findServiceByName("ClusterService"),

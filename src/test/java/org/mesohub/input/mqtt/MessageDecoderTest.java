@@ -141,7 +141,7 @@ class MessageDecoderTest {
       assertThat(decode("station: S", payload, false).warnings)
           .singleElement()
           .asString()
-          .contains("answers set --network home \"air_temperature[Cel] = temperature\"");
+          .contains("sensors set --network home 'temperature=air_temperature[Cel]'");
 
       answers =
           answers.withLines((network, fields) ->

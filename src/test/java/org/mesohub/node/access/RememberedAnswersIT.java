@@ -1,5 +1,9 @@
 package org.mesohub.node.access;
 
+import java.util.List;
+import org.mesohub.proto.v1.RememberedAnswer;
+import java.io.UncheckedIOException;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -52,11 +56,35 @@ class RememberedAnswersIT {
   }
 
   private static String list(String network) {
-    return ops.ok("answers list --network " + network);
+    return ops.ok("sensors list --network " + network);
   }
 
   private static String id(String network) {
-    return list(network).lines().toList().get(1).split(",", -1)[0];
+    return list(network)
+        .lines()
+        .filter(line -> line.contains(",the table "))
+        .findFirst()
+        .orElseThrow()
+        .replaceAll(".*,([0-9a-f]{12}),.*", "$1");
+  }
+
+  /** The stored lines, which the list does not tell from the records of puts. */
+  private static String answers(String network) {
+    return stored().values().stream()
+        .filter(one -> one.getNetwork().equals(network))
+        .flatMap(one -> one.getLinesList().stream())
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static Map<String, RememberedAnswer> stored() {
+    Path backup = folder.resolve("backup");
+    ops.ok("backup " + backup);
+    try {
+      Path saved = Generations.readExisting(backup).newest().orElseThrow().catalogue();
+      return RememberedAnswers.KIND.in(Snapshots.decode(Files.readAllBytes(saved)).registers());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static String get(String network) {
@@ -69,7 +97,7 @@ class RememberedAnswersIT {
     put(
         "a --remember" + mapping("air_temperature[Cel] = x1", "scale x1 : 0.1", "latitude : 5"),
         TABLE);
-    assertThat(list("a")).contains("scale x1").doesNotContain("latitude");
+    assertThat(list("a")).containsOnlyOnce("x1,\"Temperature, °C\",0.1,answered").doesNotContain("latitude");
     assertThat(put("a", "station,time,RELH,x1\nB,2024-01-01T00:00Z,40,125\n")).contains(USED);
     assertThat(get("a --var air_temperature")).contains(",12.5");
     assertThat(put("a2 --dry-run", TABLE)).doesNotContain("air_temperature");
@@ -79,11 +107,11 @@ class RememberedAnswersIT {
     assertThat(put("a --remember" + mapping("wind_speed[m/s] = $3"), TABLE))
         .doesNotContain(USED)
         .contains("'scale x1 : 0.1' was not applied");
-    assertThat(list("a")).contains("wind_speed").doesNotContain("scale", "air_temperature");
+    assertThat(answers("a")).contains("wind_speed").doesNotContain("scale", "air_temperature");
     assertThat(put("a --dry-run", TABLE.replace("x1,RELH", "RELH,x1")))
         .contains("'x1' is wind_speed[m/s]", "'RELH' is relative_humidity");
     assertThat(put("a --dry-run", TABLE)).contains("wind_speed");
-    ops.ok("answers forget " + id("a"));
+    ops.ok("sensors forget --network a x1");
     assertThat(put("a --dry-run", TABLE)).doesNotContain("wind_speed");
   }
 
@@ -93,9 +121,9 @@ class RememberedAnswersIT {
     put("b --accept", table);
     put("b --accept --remember --dry-run", table);
     ops.refused("put - --network b --accept --remember --sheet none", table);
-    assertThat(list("b")).doesNotContain("Outside");
+    assertThat(answers("b")).isEmpty();
     put("b --accept --remember", table);
-    assertThat(list("b")).contains("air_temperature[Cel] = Outside");
+    assertThat(answers("b")).contains("air_temperature[Cel] = Outside");
   }
 
   @Test
@@ -127,37 +155,116 @@ class RememberedAnswersIT {
   void other_networks_tokens_and_peers_neither_see_nor_change_answers() throws IOException {
     put("d --remember" + mapping("secret[m] = x1"), TABLE);
     Client other = token("other --rights read,put --network e");
-    assertThat(other.ok("answers list")).doesNotContain("secret");
-    assertThat(other.refused("answers list --network d", "")).contains("no access");
-    assertThat(other.refused("answers set --network d ignore:x1", "")).contains("no access");
-    assertThat(other.refused("answers forget " + id("d"), "")).contains("no answer");
-    assertThat(token("lab --rights read,peer").refused("answers list", "")).contains("peers");
-    token("reader --rights read").refused("answers forget " + id("d"), "");
-    assertThat(list("d")).contains("secret");
+    assertThat(other.ok("sensors list")).doesNotContain("secret");
+    assertThat(other.refused("sensors list --network d", "")).contains("no access");
+    assertThat(other.refused("sensors set --network d x2=ignore", "")).contains("no access");
+    assertThat(other.refused("sensors forget --network d x1", "")).contains("no access");
+    assertThat(token("lab --rights read,peer").refused("sensors list", "")).contains("peers");
+    Client reader = token("reader --rights read");
+    reader.refused("sensors forget --network d x1", "");
+    reader.refused("sensors set --network d x2=ignore", "");
+    assertThat(list("d")).contains("secret").doesNotContain("x2");
+  }
+
+  @Test
+  void the_right_put_reaches_what_a_network_remembers_and_no_other_record() throws IOException {
+    Client feed = token("feed --rights read,put,delete");
+    put("r --remember" + mapping("wind_speed[m/s] = x1"), TABLE);
+    ops.ok("sensors set --network r door=private");
+    feed.ok("sensors set --network r t=air_temperature[degF]");
+    feed.ok("sensors set --network r t=air_temperature[Cel]");
+    for (String command :
+        List.of(
+            "set r/A u=ignore",
+            "set --network r t=ignore --apply",
+            "set --network r t=ignore --from 2024-01-01",
+            "set --network r t=private",
+            "set --network r x1=ignore",
+            "set --network r door=ignore",
+            "forget r/A x1",
+            "forget --network r RELH",
+            "forget --network r door")) {
+      assertThat(feed.refused("sensors " + command, "")).as(command).contains("'curate'");
+    }
+    feed.ok("sensors forget --network r *");
+    assertThat(list("r")).contains("private").doesNotContain("Temperature");
+    assertThat(put("r --dry-run", TABLE)).doesNotContain("wind_speed");
+  }
+
+  @Test
+  void the_headings_settings_and_zones_of_a_table_are_listed_and_forgotten() throws IOException {
+    String table = "time,x1,x2\n2024-01-01 12:00,3,4\n";
+    String lines = mapping("wind_speed[m/s] = $2", "ignore : x2", "missing : -99");
+    put("s --remember --station A --zone +02:00" + lines, table);
+    put("s --remember --station B --zone +03:00", table);
+    assertThat(list("s"))
+        .contains("time | x1 | x2", "missing : -99", "+02:00", "+03:00", "x2,not stored");
+    assertThat(ops.ok("sensors list s/A")).contains("+02:00").doesNotContain("+03:00");
+
+    ops.ok("sensors forget s/A zone");
+    assertThat(ops.refused("put - --network s --station A", table)).contains("--zone");
+    ops.ok("sensors forget --network s missing x2");
+    assertThat(answers("s")).isEqualTo("wind_speed[m/s] = $2");
+    assertThat(put("s --station B --dry-run", table)).contains("wind_speed");
+
+    ops.ok("sensors set --network s rssi=ignore");
+    ops.ok("sensors forget --network s * --table " + id("s"));
+    assertThat(list("s").lines().skip(1)).singleElement().asString().startsWith("rssi,");
   }
 
   @Test
   void a_field_is_described_by_its_name_and_only_for_senders() {
-    ops.ok("answers set --network f air_temperature[degF]=x1 ignore:RELH");
-    ops.ok("answers set --network f air_temperature[Cel]=x1");
-    assertThat(list("f")).contains("[Cel]", "ignore : RELH").doesNotContain("degF");
+    String set = "sensors set --network f ";
+    ops.ok(set + "x1=air_temperature[degF] RELH=ignore");
+    ops.ok(set + "x1=air_temperature[Cel]");
+    assertThat(list("f")).contains("[Cel]", "RELH,not stored").doesNotContain("degF");
     put("f --format influx", "dust,station=S x1=21.5,RELH=77.7 1704067200000000000\n");
     assertThat(get("f")).contains("air_temperature", "21.5").doesNotContain("77.7");
     assertThat(put("f --dry-run", TABLE)).doesNotContain("air_temperature");
-    assertThat(ops.refused("answers set --network f zone:UTC", "")).contains("one field");
-    assertThat(ops.refused("answers set --network f air_temperature[m]=x1", "")).contains("unit");
+    for (String name : List.of("$2", "a|b", "t*")) {
+      assertThat(ops.refused(set + name + "=ignore", "")).contains("one field");
+    }
+    assertThat(ops.refused(set + "y=ignore x1=air_temperature[m]", "")).contains("unit");
+    ops.ok(set + "y=ignore --dry-run");
+    assertThat(list("f")).doesNotContain("\ny,");
   }
 
   @Test
-  void fields_keep_their_scales_may_share_a_variable_and_get_warnings() {
-    String set = "answers set --network k ";
-    assertThat(ops.ok(set + "air_temperature[degF]=ta air_temperature[degF]=tb scale\tta:0.1"))
-        .doesNotContain("warning");
-    assertThat(ops.ok(set + "air_temperature[Cel]=ta")).contains("still applies");
-    put("k --format influx", "dust,station=S ta=215 1704067200000000000\n");
-    assertThat(get("k")).contains(",21.5");
-    assertThat(ops.ok(set + "precipitation[mm]=r ignore:a,b"))
-        .contains("'precipitation' is not a known variable", "'a,b' is read as one field");
+  void fields_keep_their_factors_and_may_share_a_variable() {
+    String set = "sensors set --network k ";
+    ops.ok(set + "ta=air_temperature[degF]*0.1 tb=air_temperature[degF] n=*2");
+    assertThat(ops.ok(set + "ta=air_temperature[Cel]")).contains("times 0.1");
+    assertThat(list("k")).contains("n,read by its name,2,");
+    put("k --format influx", "dust,station=S ta=215,n=333 1704067200000000000\n");
+    assertThat(get("k")).contains(",21.5", ",666");
+  }
+
+  @Test
+  void values_that_were_sent_before_their_field_was_described_can_be_corrected() {
+    String line = "dust,station=S probe=%d 170406720%d000000000\n";
+    String set = "sensors set --network late probe=";
+    put("late --format influx", line.formatted(11, 1));
+    ops.ok(set + "water_temperature[degF]*2");
+    put("late --format influx", line.formatted(12, 2));
+    ops.ok(set + "soil_temperature[Cel]*1");
+    put("late --format influx", line.formatted(13, 3));
+    assertThat(get("late")).contains("probe", "water_temperature", ",24");
+
+    ops.ok(set + "soil_temperature[Cel] --apply");
+    assertThat(get("late --var soil_temperature")).contains("Z,11", "Z,12", "Z,13");
+  }
+
+  @Test
+  void a_name_of_both_a_heading_and_a_field_needs_its_table() throws IOException {
+    String set = "sensors set --network both x1=air_temperature[Cel]";
+    String line = "dust,station=S x1=21.5 1704067200000000000\n";
+    put("both" + mapping("wind_speed[m/s] = x1"), TABLE);
+    put("both --format influx", line);
+    assertThat(ops.refused(set, "")).contains("--table senders");
+
+    ops.ok(set + " --table senders");
+    assertThat(put("both --format influx --dry-run", line)).contains("air_temperature");
+    assertThat(put("both --dry-run", TABLE)).contains("wind_speed").doesNotContain("air_temp");
   }
 
   /** Ten days of a daily counter that rises by a step in four hours of every other day. */
@@ -221,11 +328,11 @@ class RememberedAnswersIT {
   @Test
   void the_answers_of_a_network_are_limited() {
     String fields =
-        IntStream.range(0, 3)
-            .mapToObj(i -> " ignore:" + "x".repeat(20_000) + i)
+        IntStream.range(0, 150)
+            .mapToObj(i -> " " + "x".repeat(250) + i + "=ignore")
             .collect(Collectors.joining());
-    ops.ok("answers set --network full" + fields);
-    assertThat(ops.refused("answers set --network full" + fields.replace('x', 'y'), ""))
+    ops.ok("sensors set --network full" + fields);
+    assertThat(ops.refused("sensors set --network full" + fields.replace('x', 'y'), ""))
         .contains("128 KiB");
   }
 
@@ -271,10 +378,6 @@ class RememberedAnswersIT {
     ops.ok("sensors set j/A AirT_Max=air_temperature_maximum[Cel] --apply");
     assertThat(put("j --dry-run", table)).doesNotContain(kept);
 
-    Path backup = folder.resolve("backup");
-    ops.ok("backup " + backup);
-    Path saved = Generations.readExisting(backup).newest().orElseThrow().catalogue();
-    assertThat(RememberedAnswers.KIND.in(Snapshots.decode(Files.readAllBytes(saved)).registers()))
-        .containsKey(id("i"));
+    assertThat(answers("g")).contains("wind_speed[m/s] = x1");
   }
 }

@@ -336,7 +336,7 @@ class LastingCorrectionsIT extends CommandsOnNode {
         table);
     ok("revert --yes --source wrong.csv");
 
-    assertThat(ok("answers list --network answers")).doesNotContain("Temp");
+    assertThat(ok("sensors list --network answers")).doesNotContain("Europe/London", "the table");
     assertThat(run(ops, "put - --network answers --station X", table, false).err())
         .contains("--zone");
 

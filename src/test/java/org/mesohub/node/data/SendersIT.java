@@ -269,8 +269,8 @@ class SendersIT {
         post(http, "/write?db=fixed&station=T", "temperature,device=t value=" + value).expect(204);
       }
       assertThat(log.text())
-          .containsOnlyOnce("mesohub answers set --network fixed")
-          .contains("air_temperature[Cel] = temperature");
+          .containsOnlyOnce("mesohub sensors set --network fixed")
+          .contains("'temperature=air_temperature[Cel]'");
     }
     post(http, "/write?db=fixed&station=T", "Ford,type=TPMS,id=3 temperature_C=38").expect(204);
     assertThat(rows("fixed/T")).hasSize(2);
@@ -287,8 +287,8 @@ class SendersIT {
     }
     post(
             http,
-            "/mesohub.v1.AnswerService/Set",
-            "{\"network\": \"two\", \"lines\": [\"pond[Cel] = b.temp_c\"]}",
+            "/mesohub.v1.SensorService/Set",
+            "{\"network\": \"two\", \"changes\": [{\"name\": \"b.temp_c\", \"meaning\": \"pond[Cel]\"}]}",
             "Content-Type",
             "application/json")
         .expect(200);

@@ -253,7 +253,7 @@ class SensorsIT extends CommandsOnNode {
   @Test
   void a_console_follows_an_answer_and_its_strongest_gust_counts_on_its_day() throws Exception {
     String path = "/data/report/" + ok("console create gusts/X").strip();
-    ok("answers set --network gusts air_temperature[Cel]~=~temp1f");
+    ok("sensors set --network gusts temp1f=air_temperature");
     for (String report :
         List.of(
             "01+22:00&maxdailygust=12",

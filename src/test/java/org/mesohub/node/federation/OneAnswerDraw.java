@@ -143,8 +143,8 @@ final class OneAnswerDraw {
    * Home Assistant's lines: the humidity changes in most hours, and the temperature now and then.
    */
   private void putChanges(Station station) throws IOException {
-    for (String answer : List.of("air_temperature[Cel] = air", "relative_humidity[%] = damp")) {
-      assertThat(all.attempt(OWNER, "answers", "set", "--network", station.network, answer).code())
+    for (String answer : List.of("air=air_temperature[Cel]", "damp=relative_humidity[%]")) {
+      assertThat(all.attempt(OWNER, "sensors", "set", "--network", station.network, answer).code())
           .isZero();
     }
     var lines = new StringBuilder();

@@ -191,10 +191,10 @@ class StationDaysIT {
   void heldColumnsTravelAsFarAsTheyAreDisclosed() throws Exception {
     for (String line :
         List.of(
-            "air_temperature[Cel] = outdoor",
-            "relative_humidity[%] = humidity",
-            "indoor_temperature[Cel] = kitchen")) {
-      assertThat(all.attempt("owner", "answers", "set", "--network", "home", line).code()).isZero();
+            "outdoor=air_temperature[Cel]",
+            "humidity=relative_humidity[%]",
+            "kitchen=indoor_temperature[Cel]")) {
+      assertThat(all.attempt("owner", "sensors", "set", "--network", "home", line).code()).isZero();
     }
     var changes =
         new StringBuilder("°C,entity_id=kitchen,station=YARD value=21 1719792000000000000\n");

@@ -132,7 +132,7 @@ class HeldDaysIT {
       both.start("stored", "");
       both.start("plain", "cache: {tiles: 0 B}\n");
       ENTITIES.forEach(
-          (column, entity) -> run("answers", "set", "--network", "home", column + " = " + entity));
+          (column, entity) -> run("sensors", "set", "--network", "home", entity + "=" + column));
       var random = new Random(106);
       var table = new StringBuilder("station,time,air_temperature[Cel]\n");
       for (int row = 0; row < DAYS * 36; row++) {

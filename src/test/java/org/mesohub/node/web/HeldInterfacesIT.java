@@ -60,12 +60,12 @@ class HeldInterfacesIT {
 
   private static void answer(String network) {
     client.mesohub(
-        "answers",
+        "sensors",
         "set",
         "--network",
         network,
-        "air_temperature[Cel] = outdoor_temperature",
-        "relative_humidity[%] = outdoor_humidity");
+        "outdoor_temperature=air_temperature[Cel]",
+        "outdoor_humidity=relative_humidity[%]");
   }
 
   private static void day(String network) throws IOException {
@@ -295,7 +295,7 @@ class HeldInterfacesIT {
     try (var all = new Organisations(own)) {
       var owner = new NodeClient(all.start("owner").port());
       var peer = new NodeClient(all.start("peer").port());
-      all.run("owner", "answers set --network dead air_temperature[Cel]=outdoor_temperature");
+      all.run("owner", "sensors set --network dead outdoor_temperature=air_temperature[Cel]");
       Path lines = Files.writeString(own.resolve("dead.lp"), deadSensor());
       owner.mesohub("put", lines.toString(), "--network", "dead");
       String flag = "flag -s dead/HOUSE -v temp --zone UTC --reason test --as bad --from ";

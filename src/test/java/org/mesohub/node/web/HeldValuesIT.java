@@ -70,11 +70,11 @@ class HeldValuesIT {
     }
     for (int i = 0; i < COLUMNS.size(); i++) {
       client.mesohub(
-          "answers",
+          "sensors",
           "set",
           "--network",
           "home",
-          COLUMNS.get(i) + " = " + ENTITIES.get(i).replaceFirst(".*=", ""));
+          ENTITIES.get(i).replaceFirst(".*=", "") + "=" + COLUMNS.get(i));
     }
     client.mesohub(
         "put",

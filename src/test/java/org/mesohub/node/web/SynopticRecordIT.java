@@ -148,12 +148,12 @@ class SynopticRecordIT {
   @Test
   void heldValuesAreHeld() {
     run(
-        "answers",
+        "sensors",
         "set",
         "--network",
         "home",
-        "air_temperature[Cel] = outdoor_temperature",
-        "relative_humidity[%] = outdoor_humidity");
+        "outdoor_temperature=air_temperature[Cel]",
+        "outdoor_humidity=relative_humidity[%]");
     var lines = new StringBuilder();
     String tags = ",domain=sensor,station=HOUSE,entity_id=outdoor_";
     for (int hour = 0; hour < 24; hour++) {

@@ -1,5 +1,6 @@
 package org.mesohub.format.source.influx;
 
+import org.mesohub.format.FieldNames;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -184,8 +185,9 @@ final class FieldColumns {
       column = sensors.distinct(column);
       if (column.sensor() > field.guess.column().sensor()) {
         sink.warn(
-            "'%s' is stored as %s only while its line has another such field; to keep it there, give 'mesohub answers set' the line '%2$s = %1$s'"
-                .formatted(name, ColumnNames.describe(column)));
+            "'%s' is stored as %s only while its line has another such field; to keep it there, run: %s"
+                .formatted(
+                    name, ColumnNames.describe(column), FieldNames.command(network, name, column)));
       }
       if (field.guess.basis() != Basis.EXACT) {
         warnIfDoubtful(field, column, context.sensor);
@@ -250,12 +252,12 @@ final class FieldColumns {
     String tag = sensor.doubt();
     if (!tag.isEmpty() && column.variable().matches("air_temp.*|relative_humidity|wind_speed")) {
       sink.warn(
-          "'%s' is stored as %s regardless of the tag %s; to confirm that, give 'mesohub answers set' the line '%2$s = %s', or name another column in it"
+          "'%s' is stored as %s regardless of the tag %s; to confirm that, or with another column to change it, run: %s"
               .formatted(
                   field.heading.text(),
                   ColumnNames.describe(column),
                   FieldText.quote(tag),
-                  reference(tag.substring(tag.indexOf('=') + 1) + "." + field.heading.text())));
+                  FieldNames.command(network, reference(tag.substring(tag.indexOf('=') + 1) + "." + field.heading.text()), column)));
     }
   }
 
@@ -364,8 +366,8 @@ final class FieldColumns {
       column = WeewxColumns.answered(column, isEntity ? field.own : weewx.orElse(null));
       if (isEntity && !List.of("", column.unit()).contains(field.own.unit())) {
         sink.warn(
-            "'%s' is sent in %s, but its answer says %s; change it with 'mesohub answers set'"
-                .formatted(field.heading.text(), field.own.unit(), column.unit()));
+            "'%s' is sent in %s, but its answer says %s; to change that, run: %s"
+                .formatted(field.heading.text(), field.own.unit(), column.unit(), FieldNames.command(network, reference(field.heading.text()), column.withUnit(field.own.unit()))));
       }
     }
     if (isForAll && !isEntity) {
@@ -430,8 +432,8 @@ final class FieldColumns {
     }
     if (hasOnly(named, located)) {
       sink.warn(
-          "'%s' is stored as %s because of its measurement or tags; if that is wrong, give 'mesohub answers set' the line '%s = %1$s'"
-              .formatted(name, ColumnNames.describe(located), ColumnNames.describe(named)));
+          "'%s' is stored as %s because of its measurement or tags; if that is wrong, run: %s"
+              .formatted(name, ColumnNames.describe(located), FieldNames.command(network, name, named)));
     }
     return located;
   }
@@ -453,8 +455,8 @@ final class FieldColumns {
       return sensor;
     }
     sink.warn(
-        "'%s' is read by its name, although its line says '%s'; to confirm or change that, give 'mesohub answers set' a column for '%s'"
-            .formatted(name, sensor.place(), reference(sensor.prefix() + name)));
+        "'%s' is read by its name, although its line says '%s'; to confirm that, or with another column to change it, run: %s"
+            .formatted(name, sensor.place(), FieldNames.command(network, reference(sensor.prefix() + name), outdoors.locate(named))));
     return outdoors;
   }
 
@@ -480,13 +482,14 @@ final class FieldColumns {
                 || (context.sensor.isRadio() ? !hasOnly(amount, counter) : hasOnly(counter, amount))
             ? counter
             : amount;
+    String name = reference(point.measurement() + "." + field.key);
     sink.warn(
-        "'%s' may be an amount, or a running total as in rtl_433, and is stored as %s; give 'mesohub answers set' the line '%s = %1$s' or '%s = %1$s'"
+        "'%s' may be an amount, or a running total as in rtl_433, and is stored as %s; run: %s or %s"
             .formatted(
-                reference(point.measurement() + "." + field.key),
+                name,
                 kept.variable(),
-                ColumnNames.describe(amount),
-                ColumnNames.describe(counter)));
+                FieldNames.command(network, name, amount),
+                FieldNames.command(network, name, counter)));
     return kept;
   }
 

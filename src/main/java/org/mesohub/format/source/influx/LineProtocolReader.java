@@ -1,5 +1,6 @@
 package org.mesohub.format.source.influx;
 
+import org.mesohub.format.FieldNames;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.math.BigDecimal;
@@ -463,7 +464,7 @@ public final class LineProtocolReader extends LineReader {
   }
 
   /** Why a value would replace that of another series; null if it would not. */
-  private static @Nullable String conflict(
+  private @Nullable String conflict(
       String field, Destination to, Series series, List<Series> ofRow) {
     Series first = first(ofRow, FieldColumns.quantity(to.column()));
     return first == null || first.name.equals(series.name)
@@ -483,9 +484,9 @@ public final class LineProtocolReader extends LineReader {
     return parts.isEmpty() ? "TAGVALUE" : parts.get(0).replaceFirst("[^=]*=", "");
   }
 
-  private static String separation(String sensor, Destination to) {
-    return "give one another station, or another column with mesohub answers set 'VARIABLE[UNIT] = %s'"
-        .formatted(FieldColumns.reference(sensor + "." + to.name()));
+  private String separation(String sensor, Destination to) {
+    return "give one another station, or another column with "
+        + FieldNames.command(network, FieldColumns.reference(sensor + "." + to.name()), "VARIABLE[UNIT]");
   }
 
   private static byte[] cell(LinePoint.Value value, Destination to) {

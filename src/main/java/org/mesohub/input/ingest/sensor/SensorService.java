@@ -1,5 +1,8 @@
 package org.mesohub.input.ingest.sensor;
 
+import org.mesohub.observation.Column;
+import org.mesohub.format.SensorRecord;
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -79,7 +82,7 @@ public final class SensorService implements Sensors {
   @Override
   public ListSensorsResponse list(NetworkScope scope, ListSensorsRequest request) {
     writer.catalogue().confirmed();
-    Stream<SensorList> lists =
+    Stream<SensorList> selected =
         request.getNetwork().isEmpty() && request.getStation().isEmpty()
             ? store.tables().stream()
                 .map(store::network)
@@ -88,9 +91,12 @@ public final class SensorService implements Sensors {
                 .filter(network -> answers.permits(scope, network))
                 .map(network -> sensors(scope, network, ""))
             : Stream.of(sensors(scope, request.getNetwork(), request.getStation()));
-    return ListSensorsResponse.newBuilder()
-        .addAllSensors(lists.flatMap(SensorList::infos).toList())
-        .build();
+    var response = ListSensorsResponse.newBuilder();
+    selected.forEach(list ->
+        response
+            .addAllSensors(list.infos().toList())
+            .addAllRemembered(new RememberedSensors(answers, list).unlisted()));
+    return response.build();
   }
 
   private SensorList sensors(NetworkScope scope, String given, String station) {
@@ -132,7 +138,7 @@ public final class SensorService implements Sensors {
 
   @Override
   public synchronized SetSensorsResponse set(
-      NetworkScope scope, String principal, SetSensorsRequest request) {
+      NetworkScope scope, String principal, boolean curates, SetSensorsRequest request) {
     if (request.getChangesCount() == 0 || request.getChangesCount() > CHANGES_MAX) {
       throw ApiException.invalid(
           "changes: %d given; send 1 to %d".formatted(request.getChangesCount(), CHANGES_MAX));
@@ -145,35 +151,98 @@ public final class SensorService implements Sensors {
     if (period.isEmpty()) {
       throw ApiException.invalid("the period is empty; give a start before its end");
     }
+    boolean isOfNetwork =
+        request.getStation().isEmpty()
+            && request.getSource().isEmpty()
+            && period.equals(TimeRange.ALL)
+            && !request.getApply();
+    if (!curates && !isOfNetwork) {
+      throw needsCurate("changing a record", "use a token that has it");
+    }
     writer.catalogue().confirmed();
     SensorList list = sensors(scope, request.getNetwork(), request.getStation());
     if (!QualifiedName.owner(list.network()).isEmpty()) {
       throw ApiException.invalid(
           "network '%s' is a partner's; its owner corrects its sensors".formatted(list.network()));
     }
+    var fields = new SenderFields(answers, list, column -> isStored(list, column));
+    if (isOfNetwork && fields.areDescribedBy(request)) {
+      return describe(fields, list, curates, request);
+    }
+    if (!curates) {
+      throw needsCurate(
+          "changing a record",
+          "use a token that has it, or for a field of senders name its variable and add --table senders");
+    }
+    return correct(list, principal, period, fields.asCorrection(request));
+  }
+
+  private static ApiException needsCurate(String action, String step) {
+    return new ApiException(
+        ApiException.Reason.FORBIDDEN,
+        action + " needs the right 'curate'; nothing was changed: " + step);
+  }
+
+  private boolean isStored(SensorList list, Column column) {
+    return list.station().isEmpty()
+        ? columns.has(list.network(), "", column)
+        : list.stored().containsKey(column);
+  }
+
+  private static ValueCorrector.Job job(
+      ChangePlan plan, SensorList list, TimeRange period, SetSensorsRequest request) {
+    return new ValueCorrector.Job(
+        plan.corrections,
+        list.network(),
+        list.station(),
+        period,
+        request.getSource(),
+        plan.shared,
+        (column, origin) -> true,
+        ValueCorrector.SOURCE);
+  }
+
+  /** Says what fields of senders mean. A curator also learns which values a correction would move. */
+  private SetSensorsResponse describe(
+      SenderFields fields, SensorList list, boolean curates, SetSensorsRequest request) {
+    List<SenderFields.Description> described = fields.read(request);
+    var response = SetSensorsResponse.newBuilder();
+    List<SensorRecord> former = new ArrayList<>();
+    try {
+      var plan =
+          new ChangePlan(
+              list, fields.asCorrection(request), TimeRange.ALL, column -> isStored(list, column));
+      plan.corrections.removeIf(one ->
+          described.stream().noneMatch(field -> field.sensor().hasHeadingOf(one.next())));
+      for (Correction one : plan.corrections) {
+        SensorRecord read = StationCorrection.ofField(one.table(), one.next());
+        if (!read.agreesWith(one.next()) && isStored(list, Objects.requireNonNull(read.column()))) {
+          former.add(read);
+        }
+      }
+      if (curates && !former.isEmpty()) {
+        response.addAllMoves(
+            corrector.preview(job(plan, list, TimeRange.ALL, request)).response().getMovesList());
+      }
+    } catch (ApiException | ArithmeticException _) {
+      // The same request with apply is refused, so no correction is offered.
+    }
+    if (!request.getDryRun()) {
+      former.forEach(one -> store.keepFormer(store.field(list.network(), one.heading()), one));
+      described.forEach(fields::remember);
+    }
+    described.forEach(one -> response.addSensors(fields.info(one)));
+    return response.build();
+  }
+
+  private SetSensorsResponse correct(
+      SensorList list, String principal, TimeRange period, SetSensorsRequest request) {
     if (request.getApply() && !request.getDryRun() && !storesMeanings.getAsBoolean()) {
       throw ApiException.unavailable(
           "cannot correct stored values: not every member is known to store their meanings; start and upgrade all members");
     }
-    var plan =
-        new ChangePlan(
-            list,
-            request,
-            period,
-            column ->
-                list.station().isEmpty()
-                    ? columns.has(list.network(), "", column)
-                    : list.stored().containsKey(column));
-    var job =
-        new ValueCorrector.Job(
-            plan.corrections,
-            list.network(),
-            list.station(),
-            period,
-            request.getSource(),
-            plan.shared,
-            (column, origin) -> true,
-            ValueCorrector.SOURCE);
+    var plan = new ChangePlan(list, request, period, column -> isStored(list, column));
+    ValueCorrector.Job job = job(plan, list, period, request);
     forEachTable(job, "", store::check);
     try {
       ValueCorrector.Result result = corrector.preview(job);
@@ -270,17 +339,32 @@ public final class SensorService implements Sensors {
   }
 
   @Override
-  public synchronized int forget(NetworkScope scope, ForgetSensorsRequest request) {
+  public synchronized int forget(
+      NetworkScope scope, boolean curates, ForgetSensorsRequest request) {
+    if (!curates && !request.getStation().isEmpty()) {
+      throw needsCurate("forgetting a record of a station", "use a token that has it");
+    }
     writer.catalogue().confirmed();
     SensorList list = sensors(scope, request.getNetwork(), request.getStation());
     Predicate<String> named =
         heading ->
             request.getNamesList().stream()
                 .anyMatch(name -> name.equals("*") || name.equalsIgnoreCase(heading));
-    int forgotten =
-        store.tables(list.network()).stream()
-            .mapToInt(table -> store.forget(table, list.station(), named))
-            .sum();
+    var remembered = new RememberedSensors(answers, list);
+    int forgotten = 0;
+    for (RecordedTable table : store.tables(list.network())) {
+      if (List.of("", table.isField() ? SenderFields.TABLE : table.id())
+          .contains(request.getTable())) {
+        // The records first: an update of a removed register would bring back its answer.
+        int records = curates ? store.forget(table, list.station(), named) : 0;
+        forgotten += Math.max(records, remembered.forget(table, named));
+      }
+    }
+    if (forgotten == 0 && !curates) {
+      throw needsCurate(
+          "the network remembers nothing of that name, and forgetting another record",
+          "see 'mesohub sensors list', or use a token that has it");
+    }
     if (forgotten == 0) {
       throw new ApiException(
           ApiException.Reason.NOT_FOUND,
