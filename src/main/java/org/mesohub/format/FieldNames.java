@@ -1,14 +1,13 @@
 package org.mesohub.format;
 
-import org.mesohub.format.table.mapping.ColumnMapping;
-import java.util.stream.Collectors;
-import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.format.table.layout.columns.LoneHeading;
+import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.observation.Column;
 
 /** Where the values of a sender's field are stored if nobody has said what it means. */
@@ -36,10 +35,7 @@ public final class FieldNames {
   }
 
   public static String command(String network, String field, Column column) {
-    boolean isOwn =
-        ColumnText.choice(column.variable()).isEmpty()
-            && column.equals(ColumnText.own(field).untimed());
-    return command(network, field, isOwn ? "own" : ColumnText.label(column));
+    return command(network, field, meaning(field, column));
   }
 
   /**
@@ -49,24 +45,35 @@ public final class FieldNames {
    */
   public static String asked(
       String network, String field, String reason, String proposal, List<String> choices) {
-    String commands =
+    List<String> meanings =
         (proposal.isEmpty() ? choices : List.of(proposal))
-            .stream()
-                .map(lines -> ColumnMapping.parse(lines + "\ncolumns : detected"))
-                .map(mapping -> command(network, field, mapping))
-                .collect(Collectors.joining(" or "));
-    return "%s; it is stored as it is until you run: %s".formatted(reason, commands);
+            .stream().map(lines -> meaning(field, lines)).toList();
+    return "%s; it is stored as it is until you run: %s%s"
+        .formatted(
+            reason,
+            command(network, field, meanings.isEmpty() ? "VARIABLE[UNIT]" : meanings.getFirst()),
+            meanings.stream()
+                .skip(1)
+                .map(other -> " or " + shellWord(field + "=" + other))
+                .collect(Collectors.joining()));
   }
 
-  private static String command(String network, String field, ColumnMapping answer) {
-    Column column = answer.values().values().stream().findFirst().orElse(null);
-    BigDecimal factor = answer.scales().values().stream().findFirst().orElse(null);
-    if (column == null) {
-      return command(network, field, "ignore");
-    }
-    return factor == null
-        ? command(network, field, column)
-        : command(network, field, ColumnText.label(column) + " * " + factor.toPlainString());
+  private static String meaning(String field, String lines) {
+    ColumnMapping answer = ColumnMapping.parse(lines + "\ncolumns : detected");
+    return answer.values().values().stream()
+            .findFirst()
+            .map(column -> meaning(field, column))
+            .orElse("ignore")
+        + answer.scales().values().stream()
+            .map(factor -> " * " + factor.toPlainString())
+            .collect(Collectors.joining());
+  }
+
+  private static String meaning(String field, Column column) {
+    boolean isOwn =
+        ColumnText.choice(column.variable()).isEmpty()
+            && column.equals(ColumnText.own(field).untimed());
+    return isOwn ? "own" : ColumnText.label(column);
   }
 
   private static String shellWord(String word) {

@@ -6,7 +6,6 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,7 +23,6 @@ import org.mesohub.format.table.mapping.GivenUnits;
 import org.mesohub.format.table.mapping.MappingLine;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.VariableDictionary;
 import org.mesohub.proto.v1.RememberedAnswer;
 
 /** Selects and combines the lines of {@code columns : detected} mappings. */

@@ -1,12 +1,12 @@
 package org.mesohub.api.settings;
 
-import java.util.function.Predicate;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -180,8 +180,7 @@ public final class RememberedAnswers {
    */
   public synchronized void retain(
       String id, List<String> lines, Set<String> zones, Predicate<String> derived) {
-    settings.update(
-        KIND, id, old -> old == null ? null : retained(old, lines, zones, derived));
+    settings.update(KIND, id, old -> old == null ? null : retained(old, lines, zones, derived));
   }
 
   private @Nullable RememberedAnswer retained(

@@ -1,9 +1,8 @@
 package org.mesohub.cli.station;
 
-import org.mesohub.proto.v1.ListSensorsResponse;
-import java.util.ArrayList;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +32,7 @@ import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.GaugeRecord;
 import org.mesohub.proto.v1.ForgetSensorsRequest;
 import org.mesohub.proto.v1.ListSensorsRequest;
+import org.mesohub.proto.v1.ListSensorsResponse;
 import org.mesohub.proto.v1.SensorInfo;
 import org.mesohub.proto.v1.SensorServiceGrpcClient;
 import org.mesohub.proto.v1.SetSensorsRequest;
@@ -234,11 +234,7 @@ public record SensorsCommand(Console console) implements Runnable {
                   "Also correct the stored values of the period, in one commit. Needs the delete right.")
           boolean apply,
       @Option(names = "--dry-run", description = "Show what would change.") boolean dryRun,
-      @Option(
-              names = "--table",
-              paramLabel = "ID",
-              defaultValue = "",
-              description = TABLE_HELP)
+      @Option(names = "--table", paramLabel = "ID", defaultValue = "", description = TABLE_HELP)
           String table,
       @Option(
               names = "--source",

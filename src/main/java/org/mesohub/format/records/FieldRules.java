@@ -1,11 +1,11 @@
 package org.mesohub.format.records;
 
-import org.mesohub.format.FieldNames;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.mesohub.format.FieldChanges;
+import org.mesohub.format.FieldNames;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.table.heading.HeadingVocabulary;

@@ -1,6 +1,5 @@
 package org.mesohub.grpc.service;
 
-import org.mesohub.api.NetworkScope;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
@@ -9,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.NetworkScope;
 import org.mesohub.api.Right;
 import org.mesohub.api.Sensors;
 import org.mesohub.grpc.Principal;

@@ -1,16 +1,16 @@
 package org.mesohub.grpc.web;
 
-import org.mesohub.proto.v1.Preview;
-import org.mesohub.format.FieldNames;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.grpc.common.GrpcStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FieldNames;
 import org.mesohub.grpc.InfluxState;
 import org.mesohub.observation.ClockReading;
 import org.mesohub.observation.notice.Notice;
+import org.mesohub.proto.v1.Preview;
 import org.mesohub.proto.v1.PutResponse;
 
 /**

@@ -1,6 +1,5 @@
 package org.mesohub.input.mqtt;
 
-import org.mesohub.format.FieldNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.config.MqttSettings.Subscription;
+import org.mesohub.format.FieldNames;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadField;
 import org.mesohub.format.Reject;

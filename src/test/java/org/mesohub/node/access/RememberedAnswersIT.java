@@ -1,14 +1,13 @@
 package org.mesohub.node.access;
 
-import java.util.List;
-import org.mesohub.proto.v1.RememberedAnswer;
-import java.io.UncheckedIOException;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.api.settings.RememberedAnswers;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.backup.folder.Generations;
+import org.mesohub.proto.v1.RememberedAnswer;
 import org.mesohub.storage.catalog.Snapshots;
 
 /** Remembered answers and stored columns decide how later input is read. */
@@ -97,7 +97,9 @@ class RememberedAnswersIT {
     put(
         "a --remember" + mapping("air_temperature[Cel] = x1", "scale x1 : 0.1", "latitude : 5"),
         TABLE);
-    assertThat(list("a")).containsOnlyOnce("x1,\"Temperature, °C\",0.1,answered").doesNotContain("latitude");
+    assertThat(list("a"))
+        .containsOnlyOnce("x1,\"Temperature, °C\",0.1,answered")
+        .doesNotContain("latitude");
     assertThat(put("a", "station,time,RELH,x1\nB,2024-01-01T00:00Z,40,125\n")).contains(USED);
     assertThat(get("a --var air_temperature")).contains(",12.5");
     assertThat(put("a2 --dry-run", TABLE)).doesNotContain("air_temperature");

@@ -283,7 +283,10 @@ class SendersIT {
     try (var log = new CapturedLog()) {
       post(http, url, "m,sensor=a temp_c=1").expect(204);
       post(http, url, "m,sensor=b temp_c=2").expect(204);
-      assertThat(log.text()).contains("'m,sensor=a' and 'm,sensor=b' of station 'T'");
+      assertThat(log.text())
+          .contains(
+              "'m,sensor=a' and 'm,sensor=b' of station 'T'",
+              "mesohub sensors set --network two '");
     }
     post(
             http,

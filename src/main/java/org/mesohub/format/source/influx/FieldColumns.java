@@ -1,6 +1,5 @@
 package org.mesohub.format.source.influx;
 
-import org.mesohub.format.FieldNames;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +15,7 @@ import org.mesohub.format.Answers;
 import org.mesohub.format.ColumnWriters;
 import org.mesohub.format.FieldChanges;
 import org.mesohub.format.FieldChanges.UnitSource;
+import org.mesohub.format.FieldNames;
 import org.mesohub.format.ReadField;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.SensorRecord;
@@ -39,6 +39,7 @@ import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.FieldMeaning;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 
 /**
@@ -257,7 +258,10 @@ final class FieldColumns {
                   field.heading.text(),
                   ColumnNames.describe(column),
                   FieldText.quote(tag),
-                  FieldNames.command(network, reference(tag.substring(tag.indexOf('=') + 1) + "." + field.heading.text()), column)));
+                  FieldNames.command(
+                      network,
+                      reference(tag.substring(tag.indexOf('=') + 1) + "." + field.heading.text()),
+                      column)));
     }
   }
 
@@ -367,7 +371,16 @@ final class FieldColumns {
       if (isEntity && !List.of("", column.unit()).contains(field.own.unit())) {
         sink.warn(
             "'%s' is sent in %s, but its answer says %s; to change that, run: %s"
-                .formatted(field.heading.text(), field.own.unit(), column.unit(), FieldNames.command(network, reference(field.heading.text()), column.withUnit(field.own.unit()))));
+                .formatted(
+                    field.heading.text(),
+                    field.own.unit(),
+                    column.unit(),
+                    FieldNames.command(
+                        network,
+                        reference(field.heading.text()),
+                        Units.convertible(field.own.unit(), column.unit())
+                            ? ColumnNames.describe(column.withUnit(field.own.unit()))
+                            : "VARIABLE[" + field.own.unit() + "]")));
       }
     }
     if (isForAll && !isEntity) {
@@ -433,7 +446,8 @@ final class FieldColumns {
     if (hasOnly(named, located)) {
       sink.warn(
           "'%s' is stored as %s because of its measurement or tags; if that is wrong, run: %s"
-              .formatted(name, ColumnNames.describe(located), FieldNames.command(network, name, named)));
+              .formatted(
+                  name, ColumnNames.describe(located), FieldNames.command(network, name, named)));
     }
     return located;
   }
@@ -456,7 +470,11 @@ final class FieldColumns {
     }
     sink.warn(
         "'%s' is read by its name, although its line says '%s'; to confirm that, or with another column to change it, run: %s"
-            .formatted(name, sensor.place(), FieldNames.command(network, reference(sensor.prefix() + name), outdoors.locate(named))));
+            .formatted(
+                name,
+                sensor.place(),
+                FieldNames.command(
+                    network, reference(sensor.prefix() + name), outdoors.locate(named))));
     return outdoors;
   }
 

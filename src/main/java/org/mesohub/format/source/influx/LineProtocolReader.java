@@ -1,6 +1,5 @@
 package org.mesohub.format.source.influx;
 
-import org.mesohub.format.FieldNames;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.math.BigDecimal;
@@ -18,6 +17,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ColumnWriters.Writer;
 import org.mesohub.format.FieldChanges;
+import org.mesohub.format.FieldNames;
 import org.mesohub.format.HeldField;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.ReaderOptions;
@@ -486,7 +486,10 @@ public final class LineProtocolReader extends LineReader {
 
   private String separation(String sensor, Destination to) {
     return "give one another station, or another column with "
-        + FieldNames.command(network, FieldColumns.reference(sensor + "." + to.name()), "VARIABLE[UNIT]");
+        + FieldNames.command(
+            fieldColumns.network,
+            FieldColumns.reference(sensor + "." + to.name()),
+            "VARIABLE[UNIT]");
   }
 
   private static byte[] cell(LinePoint.Value value, Destination to) {

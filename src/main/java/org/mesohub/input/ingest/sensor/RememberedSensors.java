@@ -59,7 +59,8 @@ record RememberedSensors(RememberedAnswers answers, SensorList list) {
                 .setStation(table.current().apply(id)));
       }
       if (!own.isEmpty() && !table.isField()) {
-        own.addFirst(info("*", "the table " + String.join(" | ", table.answer().getHeadingsList())));
+        own.addFirst(
+            info("*", "the table " + String.join(" | ", table.answer().getHeadingsList())));
       }
       own.forEach(one -> infos.add(one.setTable(table.isField() ? "" : table.id()).build()));
     }
@@ -107,8 +108,7 @@ record RememberedSensors(RememberedAnswers answers, SensorList list) {
 
   private static boolean isOfSensor(MappingLine line, ColumnMapping mapping) {
     return line.key().matches("ignore|scale\\s.*")
-        || (line.assigns()
-            && mapping.values().containsKey(String.join("|", line.columns())));
+        || (line.assigns() && mapping.values().containsKey(String.join("|", line.columns())));
   }
 
   private SensorInfo.Builder info(String name, String meaning) {

@@ -168,7 +168,8 @@ record SenderFields(RememberedAnswers answers, SensorList list, Predicate<Column
           && RememberedSensors.parse(List.of("own x[] = " + name, "scale " + name + " : 1"))
               .written()
               .stream()
-              .allMatch(line -> line.key().equals("columns") || line.columns().equals(List.of(name)));
+              .allMatch(
+                  line -> line.key().equals("columns") || line.columns().equals(List.of(name)));
     } catch (FormatException _) {
       return false;
     }

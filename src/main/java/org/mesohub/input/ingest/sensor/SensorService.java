@@ -1,12 +1,10 @@
 package org.mesohub.input.ingest.sensor;
 
-import org.mesohub.observation.Column;
-import org.mesohub.format.SensorRecord;
-import java.util.Objects;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -25,9 +23,11 @@ import org.mesohub.api.settings.GuardedCopies;
 import org.mesohub.api.settings.RecordedTable;
 import org.mesohub.api.settings.RememberedAnswers;
 import org.mesohub.api.settings.SensorStore;
+import org.mesohub.format.SensorRecord;
 import org.mesohub.input.ingest.NetworkRules;
 import org.mesohub.input.ingest.station.EditReverts;
 import org.mesohub.input.ingest.station.EditWriter;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -202,7 +202,9 @@ public final class SensorService implements Sensors {
         ValueCorrector.SOURCE);
   }
 
-  /** Says what fields of senders mean. A curator also learns which values a correction would move. */
+  /**
+   * Says what fields of senders mean. A curator also learns which values a correction would move.
+   */
   private SetSensorsResponse describe(
       SenderFields fields, SensorList list, boolean curates, SetSensorsRequest request) {
     List<SenderFields.Description> described = fields.read(request);
@@ -212,8 +214,8 @@ public final class SensorService implements Sensors {
       var plan =
           new ChangePlan(
               list, fields.asCorrection(request), TimeRange.ALL, column -> isStored(list, column));
-      plan.corrections.removeIf(one ->
-          described.stream().noneMatch(field -> field.sensor().hasHeadingOf(one.next())));
+      plan.corrections.removeIf(
+          one -> described.stream().noneMatch(field -> field.sensor().hasHeadingOf(one.next())));
       for (Correction one : plan.corrections) {
         SensorRecord read = StationCorrection.ofField(one.table(), one.next());
         if (!read.agreesWith(one.next()) && isStored(list, Objects.requireNonNull(read.column()))) {
