@@ -365,7 +365,7 @@ class MessageDecoderTest {
     for (String payload : plainAndUplink("{'temp_c': 3, 'temperature_C': 20}")) {
       answers = Answers.NONE;
       assertThat(decode("station: S", payload, false).warnings)
-          .anyMatch(text -> text.contains(line));
+          .anyMatch(text -> text.contains("'temperature_C=air_temperature[Cel]#1'"));
       answer("temperature_C", line);
       assertThat(decode("station: S", payload, false).warnings).isEmpty();
     }

@@ -288,14 +288,18 @@ public class LineProtocolReaderTest {
           Davis-Vantage,id=1 rain_mm=1 | precipitation_gauge_total[mm] = Davis-Vantage.rain_mm
           """)
   void a_doubt_is_reported_with_the_answer_that_ends_it(String line, String answer) {
-    assertThat(lines(line).read().warnings).singleElement().asString().contains(answer);
+    String change = answer.replaceFirst("(.*) = (.*)", "$2=$1");
+    assertThat(lines(line).read().warnings)
+        .singleElement()
+        .asString()
+        .contains("mesohub sensors set --network default '" + change + "'");
     assertThat(lines(line).answered(answer).read().warnings).isEmpty();
   }
 
   @Test
   void a_conflict_names_the_sensor_whose_answer_then_takes_the_common_scale() {
     TextInput input = lines("temp_c,d=t,s=am value=120", "temp_c,d=t,s=ds value=215");
-    assertThat(input.read().cellReasons()).singleElement().asString().contains("= ds.temp_c'");
+    assertThat(input.read().cellReasons()).singleElement().asString().contains("'ds.temp_c=");
     assertThat(cells(input.answered("scale temp_c : 0.1", "water_temperature[Cel] = ds.temp_c")))
         .containsExactly("air_temperature[Cel]=12.0", "water_temperature[Cel]=21.5");
   }
