@@ -259,10 +259,12 @@ class RememberedAnswersIT {
   @Test
   void a_name_of_both_a_heading_and_a_field_needs_its_table() throws IOException {
     String set = "sensors set --network both x1=air_temperature[Cel]";
-    String line = "dust,station=S x1=21.5 1704067200000000000\n";
+    String line = "dust,station=S x1=21.5,wind_speed=3 1704067200000000000\n";
     put("both" + mapping("wind_speed[m/s] = x1"), TABLE);
     put("both --format influx", line);
     assertThat(ops.refused(set, "")).contains("--table senders");
+    assertThat(ops.refused("sensors set --network both wind_speed=wind_speed[km/h]", ""))
+        .contains("--table senders");
 
     ops.ok(set + " --table senders");
     assertThat(put("both --format influx --dry-run", line)).contains("air_temperature");

@@ -21,6 +21,7 @@ import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.proto.v1.SensorInfo;
 import org.mesohub.proto.v1.SetSensorsRequest;
@@ -115,12 +116,18 @@ record SenderFields(RememberedAnswers answers, SensorList list, Predicate<Column
     if (!name.contains("[")
         && !explained.isEmpty()
         && FieldNames.columns(name).stream()
-            .filter(one -> ColumnText.choice(one.variable()).isEmpty() && !explained.contains(one))
+            .filter(one -> isUnsettled(one) && !explained.contains(one))
             .anyMatch(isStored)) {
       throw ApiException.invalid(
           "'%s' names a sensor of a table and a field of senders; add --table %s, or the table's id from 'mesohub sensors list'"
               .formatted(name, TABLE));
     }
+  }
+
+  /** Whether a column lacks a known variable, or a unit of that. */
+  private static boolean isUnsettled(Column column) {
+    return ColumnText.choice(column.variable()).stream()
+        .noneMatch(known -> Units.convertible(column.unit(), known.unit()));
   }
 
   /** The request without {@link #TABLE}, which a correction cannot select. */
