@@ -142,7 +142,7 @@ class MessageDecoderTest {
       assertThat(decode("station: S", payload, false).warnings)
           .singleElement()
           .asString()
-          .contains("answers set --network home \"air_temperature[Cel] = temperature\"");
+          .contains("sensors set --network home 'temperature=air_temperature[Cel]'");
 
       answers =
           answers.withLines(ColumnOrigin.REMEMBERED, (network, fields) ->
@@ -366,7 +366,7 @@ class MessageDecoderTest {
     for (String payload : plainAndUplink("{'temp_c': 3, 'temperature_C': 20}")) {
       answers = Answers.NONE;
       assertThat(decode("station: S", payload, false).warnings)
-          .anyMatch(text -> text.contains(line));
+          .anyMatch(text -> text.contains("'temperature_C=air_temperature[Cel]#1'"));
       answer("temperature_C", line);
       assertThat(decode("station: S", payload, false).warnings).isEmpty();
     }

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ColumnWriters.Writer;
 import org.mesohub.format.FieldChanges;
+import org.mesohub.format.FieldNames;
 import org.mesohub.format.HeldField;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.ReaderOptions;
@@ -463,7 +464,7 @@ public final class LineProtocolReader extends LineReader {
   }
 
   /** Why a value would replace that of another series; null if it would not. */
-  private static @Nullable String conflict(
+  private @Nullable String conflict(
       String field, Destination to, Series series, List<Series> ofRow) {
     Series first = first(ofRow, FieldColumns.quantity(to.column()));
     return first == null || first.name.equals(series.name)
@@ -483,9 +484,12 @@ public final class LineProtocolReader extends LineReader {
     return parts.isEmpty() ? "TAGVALUE" : parts.get(0).replaceFirst("[^=]*=", "");
   }
 
-  private static String separation(String sensor, Destination to) {
-    return "give one another station, or another column with mesohub answers set 'VARIABLE[UNIT] = %s'"
-        .formatted(FieldColumns.reference(sensor + "." + to.name()));
+  private String separation(String sensor, Destination to) {
+    return "give one another station, or another column with "
+        + FieldNames.command(
+            fieldColumns.network,
+            FieldColumns.reference(sensor + "." + to.name()),
+            "VARIABLE[UNIT]");
   }
 
   private static byte[] cell(LinePoint.Value value, Destination to) {
