@@ -1,5 +1,6 @@
 package org.mesohub.format;
 
+import org.mesohub.format.table.mapping.ColumnTable;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -133,7 +134,7 @@ public record ConsoleReport(
     if (lines.isBlank()) {
       return read;
     }
-    ColumnMapping answer = ColumnMapping.parse(lines + "\ncolumns : detected");
+    ColumnMapping answer = ColumnTable.parse(lines);
     Column target =
         answer.source().ignored().isEmpty()
             ? answer.values().values().stream().findFirst().orElse(named)

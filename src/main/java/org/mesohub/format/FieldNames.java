@@ -1,5 +1,6 @@
 package org.mesohub.format;
 
+import org.mesohub.format.table.mapping.ColumnTable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -59,7 +60,7 @@ public final class FieldNames {
   }
 
   private static String meaning(String field, String lines) {
-    ColumnMapping answer = ColumnMapping.parse(lines + "\ncolumns : detected");
+    ColumnMapping answer = ColumnTable.parse(lines);
     return answer.values().values().stream()
             .findFirst()
             .map(column -> meaning(field, column))

@@ -1,5 +1,6 @@
 package org.mesohub.format.records;
 
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.table.mapping.SensorNumbers;
 import java.util.Collection;
 import java.util.List;
@@ -74,7 +75,7 @@ record FieldRules(ColumnMapping mapping, ReaderOptions options, Set<String> matc
               ? Stream.of(LoneHeading.of(field))
                   .filter(LoneHeading::isKnown)
                   .map(LoneHeading::column)
-              : ColumnMapping.parse(answer + "\ncolumns : detected").values().values().stream();
+              : ColumnTable.parse(answer).values().values().stream();
       columns
           .filter(column -> !column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT))
           .forEach(column -> distinct(field, column, sensors, sink));

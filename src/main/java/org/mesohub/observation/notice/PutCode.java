@@ -377,8 +377,8 @@ public enum PutCode implements Code {
           "if an earlier upload took the counter for amounts, undo it on the History page and repeat this one")),
   ANSWER_USED(
       Severity.NOTE,
-      "used the remembered answer {answer}",
-      Remedy.of("'mesohub answers list' shows it", "")),
+      "used the remembered answers of table {answer}",
+      Remedy.of("'mesohub sensors list' shows them", "")),
   STATIONS_NAMED(Severity.NOTE, "named {stations}", Remedy.NONE),
   RECORD_USED(
       Severity.NOTE,
@@ -451,7 +451,7 @@ public enum PutCode implements Code {
       Severity.WARNING,
       "nothing was remembered: that needs rows from a table that is read by its headings",
       Remedy.of(
-          "save a complete mapping as a profile, and use 'mesohub answers set' for senders", "")),
+          "save a complete mapping as a profile, and use 'mesohub sensors set' for senders", "")),
   LINE_NOT_REMEMBERED(
       Severity.WARNING,
       "'{line}' is not remembered, because it may not hold for another file with these headings",
@@ -460,7 +460,7 @@ public enum PutCode implements Code {
       Severity.WARNING,
       "the remembered answers have changed",
       Remedy.of(
-          "answer {answer} no longer has '{lines}', for any station; files that were stored with it keep that reading: if it was wrong for them, put them again",
+          "table {answer} no longer has '{lines}', for any station; files that were stored with it keep that reading: if it was wrong for them, put them again",
           "if it was wrong for other files, upload those again")),
   REPLACEMENT_PLANNED(
       Severity.NOTE,

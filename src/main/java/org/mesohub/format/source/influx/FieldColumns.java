@@ -1,5 +1,6 @@
 package org.mesohub.format.source.influx;
 
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.table.mapping.SensorNumbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -245,7 +246,7 @@ final class FieldColumns {
   private boolean isMapped(Destination to) {
     return !mapping.isBlank()
         && lookUp(
-                ColumnMapping.parse(mapping + "\ncolumns : detected").values(), reference(to.name))
+                ColumnTable.parse(mapping).values(), reference(to.name))
             .isPresent();
   }
 
@@ -328,7 +329,7 @@ final class FieldColumns {
         if (lines.isBlank()) {
           continue;
         }
-        ColumnMapping answer = ColumnMapping.parse(lines + "\ncolumns : detected");
+        ColumnMapping answer = ColumnTable.parse(lines);
         Optional<BigDecimal> scale = lookUp(answer.scales(), name);
         Optional<Column> target = lookUp(answer.values(), name);
         boolean contradictsSender =

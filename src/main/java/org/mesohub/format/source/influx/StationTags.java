@@ -1,5 +1,6 @@
 package org.mesohub.format.source.influx;
 
+import org.mesohub.format.table.mapping.ColumnTable;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,7 +34,7 @@ final class StationTags {
     text = line.find() ? line.group(1).strip() : "station";
     fieldLines = line.replaceFirst("").replaceAll("(?m)^columns *: *detected", "");
     if (!fieldLines.isBlank()) {
-      ColumnMapping rest = ColumnMapping.parse(fieldLines + "\ncolumns : detected");
+      ColumnMapping rest = ColumnTable.parse(fieldLines);
       for (MappingLine other : rest.written()) {
         if (!other.key().matches("columns|ignore|scale .*")
             && !(other.assigns()

@@ -104,7 +104,7 @@ public final class ColumnTable {
 
   /** The mapping of some lines that correct detection. */
   public static ColumnMapping parse(String lines) {
-    return ColumnMapping.parse(DETECTED + "\n" + lines);
+    return ColumnMapping.parse(lines + "\n" + DETECTED);
   }
 
   private void add(ColumnOrigin origin, ColumnMapping mapping, @Nullable SensorRecord record) {

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.sensor;
 
+import org.mesohub.format.table.mapping.ColumnTable;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,14 +29,6 @@ record RememberedSensors(RememberedAnswers answers, SensorList list) {
   static final String BY_NAME = "read by its name";
 
   private static final String ZONE = "zone";
-
-  static ColumnMapping parse(List<String> lines) {
-    return ColumnMapping.parse(String.join("\n", lines) + "\ncolumns : detected");
-  }
-
-  private static List<MappingLine> lines(ColumnMapping mapping) {
-    return mapping.written().stream().filter(line -> !line.key().equals("columns")).toList();
-  }
 
   /** What is remembered, and is no row of the list. */
   List<SensorInfo> unlisted() {
@@ -68,11 +61,13 @@ record RememberedSensors(RememberedAnswers answers, SensorList list) {
   }
 
   private List<SensorInfo.Builder> ofLines(RecordedTable table, List<SensorRecord> listed) {
-    ColumnMapping mapping = parse(table.answer().getLinesList());
+    ColumnTable remembered = table.remembered();
+    ColumnMapping mapping = remembered.mapping();
     var sensors = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     List<SensorInfo.Builder> infos = new ArrayList<>();
-    for (MappingLine line : lines(mapping)) {
-      if (isOfSensor(line, mapping)) {
+    for (ColumnTable.Entry entry : remembered.entries().toList()) {
+      MappingLine line = entry.line();
+      if (entry.isOfSensor()) {
         sensors.addAll(line.columns());
       } else {
         infos.add(info(line.text().split("[:=]", 2)[0].strip(), line.text()));
@@ -104,11 +99,6 @@ record RememberedSensors(RememberedAnswers answers, SensorList list) {
       }
     }
     return infos;
-  }
-
-  private static boolean isOfSensor(MappingLine line, ColumnMapping mapping) {
-    return line.key().matches("ignore|scale\\s.*")
-        || (line.assigns() && mapping.values().containsKey(String.join("|", line.columns())));
   }
 
   private SensorInfo.Builder info(String name, String meaning) {
@@ -151,7 +141,7 @@ record RememberedSensors(RememberedAnswers answers, SensorList list) {
     List<String> kept = new ArrayList<>();
     Set<String> subjects = new HashSet<>();
     Set<List<String>> removed = new HashSet<>();
-    for (MappingLine line : lines(parse(table.answer().getLinesList()))) {
+    for (MappingLine line : table.remembered().entries().map(ColumnTable.Entry::line).toList()) {
       List<String> names =
           line.columns().stream().flatMap(one -> names(one, table).stream()).toList();
       if (list.station().isEmpty() && (named.test(line.key()) || names.stream().anyMatch(named))) {
@@ -167,7 +157,7 @@ record RememberedSensors(RememberedAnswers answers, SensorList list) {
       return 0;
     }
     try {
-      parse(kept);
+      ColumnTable.parse(String.join("\n", kept));
     } catch (FormatException e) {
       throw ApiException.invalid(
           "the other lines of table %s need that one: %s; forget them too"

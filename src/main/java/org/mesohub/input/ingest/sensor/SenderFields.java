@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.sensor;
 
+import org.mesohub.format.table.mapping.ColumnTable;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -172,7 +173,7 @@ record SenderFields(RememberedAnswers answers, SensorList list, Predicate<Column
     try {
       return name.length() <= NAME_CHARS_MAX
           && name.matches("(?!\\$)[^*?|\\p{Cntrl}]+")
-          && RememberedSensors.parse(List.of("own x[] = " + name, "scale " + name + " : 1"))
+          && ColumnTable.parse("own x[] = " + name + "\nscale " + name + " : 1")
               .written()
               .stream()
               .allMatch(
@@ -185,7 +186,7 @@ record SenderFields(RememberedAnswers answers, SensorList list, Predicate<Column
   /** What the meaning leaves open stays as it is. */
   private Description read(String name, String meaning) {
     ColumnMapping before =
-        RememberedSensors.parse(List.of(answers.lines(list.network(), List.of(name))));
+        ColumnTable.parse(answers.lines(list.network(), List.of(name)));
     Column answered = before.values().values().stream().findFirst().orElse(null);
     boolean isOnlyFactor =
         answered == null && before.source().ignored().isEmpty() && meaning.matches("[*×].*");
@@ -203,7 +204,7 @@ record SenderFields(RememberedAnswers answers, SensorList list, Predicate<Column
     if (column != null && (next.isScaled() || hasFactor(meaning))) {
       lines.add("scale " + name + " : " + next.scale().toPlainString());
     }
-    RememberedSensors.parse(lines);
+    ColumnTable.parse(String.join("\n", lines));
     return new Description(next, String.join("\n", lines), isOnlyFactor);
   }
 

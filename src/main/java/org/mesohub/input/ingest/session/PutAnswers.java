@@ -347,7 +347,7 @@ public final class PutAnswers {
     }
     return findings.with(
         Notice.note(
-            "remembered as answer %s for these headings in network '%s'%s"
+            "remembered for table %s of network '%s'%s; 'mesohub sensors list' shows it"
                 .formatted(
                     id,
                     table.network,

@@ -21,8 +21,6 @@ import org.mesohub.observation.notice.Notice;
 
 /** Records what a planner does with each column, and builds the {@link InputTable} on demand. */
 public final class ColumnUses {
-  public static final String DETECTED = "columns : detected";
-
   /** Names that a mapping would read as its own syntax. */
   private static final Pattern RESERVED =
       Pattern.compile(

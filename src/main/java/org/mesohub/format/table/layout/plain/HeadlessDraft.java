@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.plain;
 
+import org.mesohub.format.table.mapping.ColumnTable;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -20,7 +21,7 @@ final class HeadlessDraft {
     Table table = draft.found.table;
     draft.refuse(QUESTION);
     // Corrections are remembered for later files, and a complete mapping is not.
-    draft.setting(ColumnUses.DETECTED);
+    draft.setting(ColumnTable.DETECTED);
     var keys = new TableKeys(draft);
     keys.station();
     if (isMixedArray(table)) {

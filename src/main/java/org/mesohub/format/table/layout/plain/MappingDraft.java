@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.plain;
 
+import org.mesohub.format.table.mapping.ColumnTable;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -94,7 +95,7 @@ public final class MappingDraft {
   /** Begins the mapping of a table with headings. */
   public void layout(String name) {
     resolved("layout : " + name);
-    setting(ColumnUses.DETECTED);
+    setting(ColumnTable.DETECTED);
     List<String> ignored = corrections.mapping.source().ignored();
     if (!ignored.isEmpty()) {
       known("ignore : " + String.join(" | ", ignored));
@@ -454,7 +455,7 @@ public final class MappingDraft {
   }
 
   private boolean changesStatedUnit(String lines, int index) {
-    return ColumnMapping.parse(ColumnUses.DETECTED + "\n" + lines).values().values().stream()
+    return ColumnTable.parse(lines).values().values().stream()
         .anyMatch(StatedUnit.of(found.table, index)::contradicts);
   }
 
