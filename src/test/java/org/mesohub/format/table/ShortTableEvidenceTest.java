@@ -6,6 +6,7 @@ import java.time.LocalDateTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.format.Question;
 import org.mesohub.format.TextInput;
 
@@ -62,6 +63,28 @@ class ShortTableEvidenceTest {
           """)
   void ordinary_weather_raises_nothing(String headings, int minutes, String runs) {
     assertThat(table(headings, minutes, runs).read().warnings).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60, 0*6 1.2 3.4*9", "60, 4.8*5 0*3", "5, 0*9 0.2*60", "60, 0*9 2*7 0*38 0.8*10 0"})
+  void one_or_two_wet_days_show_a_daily_counter(int minutes, String runs) {
+    TextInput input = table("rain_mm", minutes, runs);
+
+    assertThat(input.refusal()).contains("hardly ever fall");
+    assertThat(input.accept().rows()).allMatch(row -> row.contains("since_local_midnight"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {8, 200})
+  void a_log_of_tips_is_no_running_total(int tips) {
+    var text = new StringBuilder("station,time,rain_in");
+    for (int i = 0; i < tips; i++) {
+      LocalDateTime time =
+          LocalDateTime.of(2024, 5, 1, 8, 0).plusMinutes(60L * (i / 4) + 17 * (i % 4));
+      text.append("\nA,").append(time).append(i % 50 == 49 ? ",0.02" : ",0.01");
+    }
+
+    assertThat(TextInput.of(text.toString()).zone("UTC").read().warnings).isEmpty();
   }
 
   @Test

@@ -25,6 +25,9 @@ final class RainSteps extends Steps {
   /** A weighing gauge jitters by less than this share. */
   private static final double JITTER = 0.03;
 
+  /** Real amounts reached at most 8 in 10,000 wet days and weeks. */
+  private static final int COUNTER_SCORE_MIN = 12;
+
   private final Column column;
   private final double millimetres;
   private final long[] fallsByHour = new long[24];
@@ -33,6 +36,8 @@ final class RainSteps extends Steps {
   private double sum;
   private double risen;
   private boolean hasFractions;
+  private long steps;
+  private long irregularSteps;
 
   /** Of the values that end a step: the rain that a counter's rises include. */
   private double sumAfter;
@@ -45,6 +50,7 @@ final class RainSteps extends Steps {
   private long partialFalls;
   private long overnight;
   private long longestSpell;
+  private double repeatScore;
   private double smallest = Double.MAX_VALUE;
 
   /** A bit for each date with a fall, modulo 64. */
@@ -64,6 +70,7 @@ final class RainSteps extends Steps {
   void step(Last last, long clock, double value) {
     long gap = Math.abs(clock - last.clock);
     boolean isOutage = gap > 3 * HOUR && gap / 3 > previousGap;
+    boolean isIrregular = steps > 0 && Math.abs(gap - previousGap) > gap / 10;
     previousGap = gap;
     double before = millimetres * (clock > last.clock ? last.value : value);
     double after = millimetres * (clock > last.clock ? value : last.value);
@@ -72,6 +79,8 @@ final class RainSteps extends Steps {
     if ((isOutage && !mayBeReset) || before < 0 || after < 0) {
       return;
     }
+    steps++;
+    irregularSteps += isIrregular ? 1 : 0;
     sumAfter += after;
     if (after > 0) {
       extremes.add(after, Math.max((double) gap / HOUR, column.intervalSeconds() / 3_600.0));
@@ -86,6 +95,10 @@ final class RainSteps extends Steps {
       longestSpell = Math.max(longestSpell, last.spell);
       smallest = Math.min(smallest, before);
       rises += after > before ? 1 : 0;
+      if (after == before) {
+        // Drizzle repeats a tip or two for hours, but a larger amount seldom recurs.
+        repeatScore += before > (hasFractions ? TIP_MM_MAX : 2) ? 3 : 0.5;
+      }
       if (after < before * (1 - JITTER)) {
         falls++;
         partialFalls += after > 0 ? 1 : 0;
@@ -105,7 +118,7 @@ final class RainSteps extends Steps {
 
   @Override
   public @Nullable Finding finding(ColumnReading reading) {
-    if (wet < WET_STEPS_MIN && !resemblesCounter() && !resemblesRollingTotal() && !lacksTips()) {
+    if (isLogOfTips()) {
       return null;
     }
     // Two adjacent hours, because of daylight saving time.
@@ -114,6 +127,14 @@ final class RainSteps extends Steps {
             .mapToLong(h -> fallsByHour[h] + fallsByHour[(h + 1) % 24])
             .max()
             .orElse(0);
+    boolean isCounter = column.variable().equals(AMOUNT) && resets == falls && keepsLevels();
+    if (wet < WET_STEPS_MIN
+        && !isCounter
+        && !resemblesCounter()
+        && !resemblesRollingTotal()
+        && !lacksTips()) {
+      return null;
+    }
     boolean fallsAtOneHour = 4 * resets >= 3 * falls;
     boolean isDaily =
         wetHours / wet <= 3
@@ -144,6 +165,9 @@ final class RainSteps extends Steps {
       }
       boolean restarts =
           isDaily || (falls == 0 ? overnight == 0 && risen >= sum / wet : wetHours <= 24 * falls);
+      if (isCounter) {
+        return restarts ? counter(true, daily, running) : counter(true, running, daily);
+      }
       return restarts
           ? total(reading, isDaily || rises > 5 * falls, daily, running)
           : total(reading, true, running, daily);
@@ -218,6 +242,36 @@ final class RainSteps extends Steps {
         column.withVariable(AMOUNT).withInterval(86_400), "the total of the last 24 hours");
   }
 
+  private static Finding counter(boolean isDecisive, Choice likelier, Choice other) {
+    return Finding.proposal(
+        "its values hardly ever fall, as those of a daily counter or running total, whose sum would be far too high",
+        isDecisive,
+        likelier,
+        other);
+  }
+
+  /**
+   * Whether it keeps or raises its level for longer than rain does, and falls at most once a date.
+   * One wet day can show that. A constant may be a failed gauge.
+   */
+  private boolean keepsLevels() {
+    return repeatScore + rises >= COUNTER_SCORE_MIN
+        && repeats() >= 2
+        && Long.bitCount(fallDates) == falls
+        && (risen > 0 || falls > 0)
+        && longestSpell >= 2 * HOUR
+        && wetHours <= 3 * wet;
+  }
+
+  /** Such a log has a row whenever the bucket tips, so its values repeat and are never dry. */
+  private boolean isLogOfTips() {
+    return column.variable().equals(AMOUNT)
+        && 4 * irregularSteps >= steps
+        && 10 * wet >= 9 * steps
+        && smallest <= 1
+        && sum < 1.5 * smallest * wet;
+  }
+
   /** Amounts ease about as often as they rise, and seldom repeat unless they are small. */
   private boolean resemblesCounter() {
     boolean holdsLevels =
@@ -275,11 +329,8 @@ final class RainSteps extends Steps {
     // Rain at the end of a table has had no time to stay.
     boolean stays = sum >= 4 * risen || (partialFalls == 0 && repeats() >= 2 * WET_STEPS_MIN);
     if (fallsLikeCounter && hardlyFalls && stays && (climbs || isHigh || isStaircase)) {
-      return Finding.proposal(
-          "its values hardly ever fall, as those of a daily counter or running total, whose sum would be far too high",
-          longestSpell >= 6 * HOUR && (isStaircase || wet > 1.5 * WET_STEPS_MIN),
-          likelier,
-          other);
+      return counter(
+          longestSpell >= 6 * HOUR && (isStaircase || wet > 1.5 * WET_STEPS_MIN), likelier, other);
     }
     Choice hour = lastHour(reading);
     Choice day = lastDay(reading);
