@@ -87,7 +87,10 @@ public final class ReadSensors {
             .getOrDefault(reference, planned.scales().getOrDefault(reference, BigDecimal.ONE)),
         seconds,
         basis,
-        basis.decides() && column != null && index >= 0 && isProvisional(index, column, basis),
+        basis.decides()
+            && column != null
+            && index >= 0
+            && isProvisional(reference, index, column, basis),
         null);
   }
 
@@ -115,11 +118,15 @@ public final class ReadSensors {
         : Basis.DETECTED;
   }
 
-  /** Dry rows fit every kind of rain, and detection takes rain for amounts until it sees more. */
-  private boolean isProvisional(int index, Column column, Basis basis) {
+  /**
+   * Dry rows fit every kind of rain. Amounts are borne out by their falls, or by an answer that is
+   * given in view of wet rows.
+   */
+  private boolean isProvisional(String reference, int index, Column column, Basis basis) {
+    boolean isAnsweredNow = basis == Basis.ANSWERED && overrides.recalled(reference) == null;
     return column.variable().contains("precipitation")
         && !ColumnMeanings.showsRain(
             found.table.values(index),
-            basis != Basis.ANSWERED && column.variable().equals(PlainNames.PRECIPITATION));
+            !isAnsweredNow && column.variable().equals(PlainNames.PRECIPITATION));
   }
 }
