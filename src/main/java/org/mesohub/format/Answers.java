@@ -35,6 +35,8 @@ public record Answers(
   public enum Mode {
     /** It keeps its own name, and the question goes to {@link RowSink#proposed}. */
     DEFAULT,
+    /** As by default, but no check refuses the input, because it cannot be sent again. */
+    MESSAGE,
     /** The input is refused with the questions. */
     ASK,
     /** The input is read on trial, and then again with the proposals as answers. */

@@ -26,7 +26,7 @@ public final class FormatReaders {
    */
   public static FormatReader detect(ReaderOptions options, RowSink sink) {
     return switch (options.answers().mode()) {
-      case DEFAULT -> readOnce(options, sink);
+      case DEFAULT, MESSAGE -> readOnce(options, sink);
       case ASK -> new AskingReader(options, sink);
       case ACCEPT -> new AcceptingReader(options, sink);
     };

@@ -150,7 +150,7 @@ final class MessageDecoder {
     ReaderOptions options =
         new ReaderOptions(batchRows, subscription.network())
             .withProfiles(profiles.select(subscription.format()))
-            .withAnswers(byStoredId(route))
+            .withAnswers(byStoredId(route).withMode(Answers.Mode.MESSAGE))
             .withHints(hints);
     String text = new String(message.payload(), StandardCharsets.ISO_8859_1).strip();
     Map<String, String> console =

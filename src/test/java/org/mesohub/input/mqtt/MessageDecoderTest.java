@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +78,26 @@ class MessageDecoderTest {
   })
   void filters_match_as_the_standard_says(String filter, String topic, boolean matches) {
     assertThat(MessageDecoder.matches(filter, topic)).isEqualTo(matches);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60,24,0", "60,300,0", "1440,40,0", "60,48,1"})
+  void rows_that_contradict_their_reading_are_stored(int minutes, int count, int midnightsEarly) {
+    String payload =
+        IntStream.range(0, count)
+            .mapToObj(i -> {
+              var time =
+                  LocalDateTime.of(2024, 5, 1, 0, 0)
+                      .plusMinutes((long) (i + midnightsEarly) * minutes);
+              return "{'time': '%s', 'temp_c': 9, 'rain_mm': %s}"
+                  .formatted(
+                      time.minusDays(time.getHour() == 0 ? midnightsEarly : 0),
+                      i % 24 < 14 ? 0 : 3.4);
+            })
+            .collect(Collectors.joining(",", "[", "]"));
+
+    assertThat(rows("stationLevel: 2, zone: UTC", payload)).hasSize(count);
+    assertThat(decode("stationLevel: 2, zone: UTC", payload, false).warnings).isNotEmpty();
   }
 
   @Test

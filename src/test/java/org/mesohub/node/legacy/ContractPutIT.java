@@ -71,6 +71,20 @@ class ContractPutIT {
   }
 
   @Test
+  void a_change_of_unit_holds_no_rows_back() {
+    for (int day = 1; day <= 2; day++) {
+      var rows = new StringBuilder();
+      for (int hour = 10; hour < 24; hour++) {
+        rows.append(
+            "UNIT,2017-07-0%d %d:00:00,1,40.7,-111.9,1288,%d,1,2,3,4,5,6,7,8,9\n"
+                .formatted(day, hour, day == 1 ? 68 : 20));
+      }
+      assertThat(put(List.of(message(meta("unit"), rows.toString()))).getMsg())
+          .startsWith("14 stored");
+    }
+  }
+
+  @Test
   void media_type_1_is_never_an_object() {
     Response response = put(List.of(message(meta("g").setMediaType(1), "no row")));
     assertThat(response.getCode()).isEqualTo(StatusCode.Failed);
