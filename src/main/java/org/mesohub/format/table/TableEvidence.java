@@ -26,11 +26,13 @@ import org.mesohub.format.table.evidence.Join;
 import org.mesohub.format.table.evidence.RejectedRows;
 import org.mesohub.format.table.evidence.Replacements;
 import org.mesohub.format.table.evidence.Steps;
+import org.mesohub.format.table.evidence.Sunlight;
 import org.mesohub.format.table.evidence.ValueCheck;
 import org.mesohub.format.table.evidence.ValueSample;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.StoredValues.Sample;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
@@ -60,6 +62,7 @@ public final class TableEvidence {
     private final BooleanSupplier statesUnit;
     private final ValueSample values = new ValueSample();
     private final @Nullable Steps steps;
+    private final @Nullable Sunlight sunlight;
     private final int number = watches.size();
 
     /** By the slot of a station; empty if the column is not compared with stored values. */
@@ -70,7 +73,9 @@ public final class TableEvidence {
       this.field = field;
       this.reading = reading;
       this.steps = Steps.of(reading.column());
-      this.joins = new Join[Join.isChecked(reading.column()) ? Steps.STATIONS_MAX : 0];
+      this.sunlight = Sunlight.ofColumn(reading.column());
+      this.joins =
+          new Join[Join.isChecked(reading.column()) || sunlight != null ? Steps.STATIONS_MAX : 0];
     }
 
     void add(double value) {
@@ -80,6 +85,9 @@ public final class TableEvidence {
           joins[station] = new Join();
         }
         joins[station].add(instant, value);
+      }
+      if (sunlight != null && station >= 0) {
+        sunlight.add(station, clock, value);
       }
       if (steps != null && station >= 0) {
         steps.add(station, clock, value);
@@ -192,7 +200,7 @@ public final class TableEvidence {
     return List.copyOf(questions.values());
   }
 
-  /** Throws {@link FormatException} if the rows contradict a detected reading. */
+  /** Throws {@link FormatException} if the rows of a file contradict a detected reading. */
   void finish(TablePlan plan, RejectedRows rejected) {
     Predicate<Column> isStored =
         column ->
@@ -214,7 +222,7 @@ public final class TableEvidence {
       judgeReadings(plan.time, isStored);
     }
     judgeColumns(isStored);
-    if (isContradicted) {
+    if (isContradicted && table.context().options().answers().mode() != Answers.Mode.MESSAGE) {
       throw FormatException.asking(
           questions.values().stream()
               .map(TableEvidence::describe)
@@ -342,7 +350,9 @@ public final class TableEvidence {
                             .orElse(null));
       }
       if (finding == null || !finding.isDecisive()) {
-        finding = changedUnit(watch).orElse(finding);
+        finding =
+            (watch.sunlight == null ? changedUnit(watch) : darkness(watch, watch.sunlight, checks))
+                .orElse(finding);
       }
       SensorRecord recorded = table.context().recalled.get(watch.reading.reference());
       // Values that were stored under an assumption do not bear it out.
@@ -363,20 +373,44 @@ public final class TableEvidence {
       return Optional.empty();
     }
     Finding finding = watch.steps == null ? null : watch.steps.otherUnit(watch.reading);
-    Answers answers = table.context().options().answers();
     for (int slot = 0; finding == null && slot < watch.joins.length; slot++) {
       Join join = watch.joins[slot];
       StationSelector of = joined[slot];
       if (join != null && of != null) {
-        finding =
-            join.finding(
-                watch.reading,
-                micros ->
-                    answers.valuesBefore(
-                        of.network(), of.station(), watch.reading.column(), micros));
+        finding = join.finding(watch.reading, micros -> storedBefore(of, watch, micros));
       }
     }
     return Optional.ofNullable(finding);
+  }
+
+  /** A sensor in the shade is asked about once: its later files continue the stored values. */
+  private Optional<Finding> darkness(Watch watch, Sunlight sunlight, List<ValueCheck> checks) {
+    double celsius =
+        watches.stream()
+            .filter(one -> one.reading.column().variable().startsWith("air_temperature"))
+            .mapToDouble(one -> checks.get(one.number).quantile(0.5, "Cel"))
+            .filter(Double::isFinite)
+            .average()
+            .orElse(Double.NaN);
+    Finding finding = sunlight.finding(watch.reading, watch.values, celsius, clocks);
+    if (finding == null) {
+      return Optional.empty();
+    }
+    boolean isSettled = watch.statesUnit.getAsBoolean();
+    for (int slot = 0; !isSettled && slot < watch.joins.length; slot++) {
+      Join join = watch.joins[slot];
+      StationSelector of = joined[slot];
+      isSettled =
+          join != null
+              && of != null
+              && Sunlight.continues(storedBefore(of, watch, join.firstMicros()), watch.values);
+    }
+    return Optional.of(isSettled ? finding.asDoubt() : finding);
+  }
+
+  private List<Sample> storedBefore(StationSelector of, Watch watch, long micros) {
+    Answers answers = table.context().options().answers();
+    return answers.valuesBefore(of.network(), of.station(), watch.reading.column(), micros);
   }
 
   /**

@@ -95,6 +95,10 @@ public final class ClockSteps extends Steps {
     return lastDay < firstDay ? 0 : lastDay - firstDay;
   }
 
+  boolean hasRowsAt(int hour) {
+    return byHour[hour] > 0;
+  }
+
   /** Whether hours or dates are misread. A long table may begin again for each variable. */
   public @Nullable Finding misread(boolean isLong) {
     if (jump != null) {

@@ -37,14 +37,20 @@ public record ColumnReading(
   }
 
   Choice in(String unit) {
-    Choice other = as(column.withUnit(unit), "a fraction");
-    return unit.equals("1")
-        ? other
-        : new Choice(other.value(), PutCode.CHOICE.of(new Argument.Unit(unit)));
+    return unit.equals("1") ? as(column.withUnit(unit), "a fraction") : in(column.withUnit(unit));
+  }
+
+  /** A choice that is labelled with its unit. */
+  Choice in(Column other) {
+    return new Choice(lines(other, factor), PutCode.CHOICE.of(new Argument.Unit(other.unit())));
   }
 
   Choice scaled(String by, String label) {
-    return new Choice(lines(column, factor.multiply(new BigDecimal(by))), label);
+    return scaled(column, by, label);
+  }
+
+  Choice scaled(Column other, String by, String label) {
+    return new Choice(lines(other, factor.multiply(new BigDecimal(by))), label);
   }
 
   private String lines(Column target, BigDecimal by) {

@@ -61,8 +61,8 @@ public record Finding(
   }
 
   /** It has no default, because {@code --accept} must not overrule what a person has said. */
-  static Finding change(String reason, Choice other) {
-    return new Finding(Notice.note(reason), true, false, List.of(other), null, true);
+  static Finding change(String reason, Choice... others) {
+    return new Finding(Notice.note(reason), true, false, List.of(others), null, true);
   }
 
   Finding pointingTo(@Nullable Column column) {

@@ -42,12 +42,16 @@ public final class Join {
     earliest.sort(Comparator.comparingLong(Sample::micros));
   }
 
+  /** The time of the earliest value, of which there must be one. */
+  public long firstMicros() {
+    return earliest.getFirst().micros();
+  }
+
   /**
    * @param storedBefore gives the values before a time, in the reading's unit and in order
    */
   public @Nullable Finding finding(ColumnReading reading, LongFunction<List<Sample>> storedBefore) {
-    List<Sample> stored =
-        earliest.size() < VALUES ? List.of() : storedBefore.apply(earliest.getFirst().micros());
+    List<Sample> stored = earliest.size() < VALUES ? List.of() : storedBefore.apply(firstMicros());
     if (stored.size() < VALUES) {
       return null;
     }
@@ -57,7 +61,7 @@ public final class Join {
     double after = median(earliest);
     double step = Math.abs(kelvin(after, unit) - kelvin(before, unit));
     double otherStep = Math.abs(kelvin(after, other) - kelvin(before, unit));
-    boolean isSudden = earliest.getFirst().micros() - stored.getLast().micros() <= SUDDEN_MICROS;
+    boolean isSudden = firstMicros() - stored.getLast().micros() <= SUDDEN_MICROS;
     // Across a gap, weather can cause such a step, so the other unit must fit more closely.
     if (step < STEP_MIN || (isSudden ? 2 : 3) * otherStep > step) {
       return null;

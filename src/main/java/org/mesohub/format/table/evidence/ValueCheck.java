@@ -295,7 +295,8 @@ public final class ValueCheck {
     return sorted.length == 0 ? Double.NaN : sorted[(int) Math.round(share * (sorted.length - 1))];
   }
 
-  private double quantile(double share, String unit) {
+  /** NaN without values, or if they have another quantity. */
+  public double quantile(double share, String unit) {
     return converted(quantile(share), unit);
   }
 
