@@ -46,6 +46,11 @@ public interface StationEdits {
         }
 
         @Override
+        public Future<List<Column>> columnsOf(StationKey station, String heading, long micros) {
+          return Future.succeededFuture(List.of());
+        }
+
+        @Override
         public Future<List<String>> variablesOf(String heading, Predicate<String> networks) {
           return Future.succeededFuture(List.of());
         }
@@ -103,6 +108,9 @@ public interface StationEdits {
 
   /** The variables that the sensor records of some networks give a heading or field. */
   Future<List<String>> variablesOf(String heading, Predicate<String> networks);
+
+  /** The columns in which a station's sensor records store a heading or field at a time. */
+  Future<List<Column>> columnsOf(StationKey station, String heading, long micros);
 
   /** By station, the columns in which each value holds until the next one. Open to every reader. */
   Future<Map<StationKey, Set<Column>>> held(Predicate<String> networks);

@@ -604,6 +604,11 @@ record FederatedNode(
       }
 
       @Override
+      public Future<List<Column>> columnsOf(StationKey station, String heading, long micros) {
+        return localEdits.columnsOf(station, heading, micros);
+      }
+
+      @Override
       public Future<List<String>> variablesOf(String heading, Predicate<String> networks) {
         return localEdits.variablesOf(heading, networks);
       }

@@ -83,6 +83,16 @@ record DisclosedEdits(StationEdits edits, Disclosures disclosures) implements St
   }
 
   @Override
+  public Future<List<Column>> columnsOf(StationKey station, String heading, long micros) {
+    return edits
+        .columnsOf(station, heading, micros)
+        .map(all ->
+            all.stream()
+                .filter(one -> disclosures.shows(station.network(), one.variable()))
+                .toList());
+  }
+
+  @Override
   public Future<List<String>> variablesOf(String heading, Predicate<String> networks) {
     return edits
         .variablesOf(heading, networks)

@@ -38,6 +38,13 @@ record ScopedEdits(StationEdits edits, NetworkView view) implements StationEdits
   }
 
   @Override
+  public Future<List<Column>> columnsOf(StationKey station, String heading, long micros) {
+    return view.shows(station.network())
+        ? edits.columnsOf(station, heading, micros)
+        : Future.succeededFuture(List.of());
+  }
+
+  @Override
   public Future<List<String>> variablesOf(String heading, Predicate<String> networks) {
     return edits.variablesOf(heading, networks.and(view::shows));
   }

@@ -20,6 +20,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.StationEdits;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -56,6 +57,10 @@ public final class EditPlan {
   private final Set<Notice> warnings = new LinkedHashSet<>();
   private final Set<StationKey> created = new HashSet<>();
   private final RenamePlan renames = new RenamePlan(warnings::add);
+
+  /** By each rule that names a heading, the instrument that has its values. */
+  private final Map<Edit, Target> byHeading = new HashMap<>();
+
   private boolean hasPeers;
 
   private EditPlan(ReadContext context, StationEdits store, StationEdits.Request request) {
@@ -76,7 +81,8 @@ public final class EditPlan {
       ReadContext context, StationEdits store, StationEdits.Request request, boolean oneSite) {
     var plan = new EditPlan(context, store, request);
     return plan.listStations()
-        .compose(listed -> plan.resolve(oneSite))
+        .compose(listed -> StoredNames.inSequence(request.edits(), plan::findHeading))
+        .compose(found -> plan.resolve(oneSite))
         .compose(done -> plan.commit());
   }
 
@@ -118,6 +124,30 @@ public final class EditPlan {
         });
   }
 
+  /** As in a query, a known name or a column of exactly that name goes before a heading. */
+  private Future<List<Column>> findHeading(Edit sent) {
+    if (!(sent.change() instanceof Change.Rule rule)
+        || RuleNames.resolve(rule.variable()).stream().anyMatch(RuleComparison::isKnown)) {
+      return Future.succeededFuture(List.of());
+    }
+    StationInfo station = first(storedForm(sent.station()));
+    if (station == null || station.variables().contains(rule.variable())) {
+      return Future.succeededFuture(List.of());
+    }
+    return store
+        .columnsOf(station.key(), rule.variable(), sent.period().fromMicros())
+        .map(columns -> {
+          List<Target> targets = columns.stream().map(Target::ofInstrument).distinct().toList();
+          if (targets.size() > 1) {
+            throw invalid(
+                "%s: the heading '%s' has several meanings; write one of %s"
+                    .formatted(station.key(), rule.variable(), targets));
+          }
+          targets.forEach(target -> byHeading.put(sent, target));
+          return columns;
+        });
+  }
+
   private Future<?> resolve(boolean oneSite) {
     var rules = new ArrayList<Edit>();
     // A rule is ended by withdrawing it and entering it again, which must keep its meaning.
@@ -127,7 +157,9 @@ public final class EditPlan {
       Edit asked = withStoredForms(sent);
       Edit edit = asked.change() instanceof Change.Withdraw ? asked : asked.of(station(asked));
       if (edit.change() instanceof Change.Rule rule) {
-        List<Edit> named = named(edit, entersAgain ? rule : withDays(edit, rule));
+        Target heading = byHeading.get(sent);
+        Change.Rule meant = heading == null ? rule : rule.of(heading.toString());
+        List<Edit> named = named(edit, entersAgain ? rule : withDays(edit.with(meant), meant));
         rules.addAll(named);
         resolved.addAll(named);
       } else if (edit.change() instanceof Change.Rename rename) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,10 +19,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.StationEdits;
+import org.mesohub.api.settings.RecordedTable;
 import org.mesohub.api.settings.SensorStore;
+import org.mesohub.format.FieldChanges;
+import org.mesohub.format.SensorRecord;
 import org.mesohub.input.ingest.EarlierRenames;
 import org.mesohub.input.ingest.NetworkRules;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -177,6 +182,31 @@ public record EditService(
               .forEach(key -> found.computeIfAbsent(renames.current(key), described::history));
           return found;
         });
+  }
+
+  @Override
+  public Future<List<Column>> columnsOf(StationKey station, String heading, long micros) {
+    SensorStore store = sensors.get();
+    List<RecordedTable> tables = store == null ? List.of() : store.tables(station.network());
+    return Future.succeededFuture(
+        tables.stream()
+            .filter(table -> table.mayHave(station.station()))
+            .flatMap(table -> columnOf(table, station.station(), heading, micros).stream())
+            .toList());
+  }
+
+  /** What a curator has said goes before what puts have recorded. */
+  private static Optional<Column> columnOf(
+      RecordedTable table, String station, String heading, long micros) {
+    return Stream.concat(
+            table.sensors(List.of(station)).stream(),
+            table.changes().at(station, micros).changes().stream().map(FieldChanges.Change::sensor))
+        .filter(sensor ->
+            sensor.heading().equalsIgnoreCase(heading)
+                || CustomNames.of(sensor.heading().replaceFirst("\\s*[(\\[].*", ""))
+                    .equalsIgnoreCase(heading))
+        .reduce((earlier, later) -> later)
+        .map(SensorRecord::untimed);
   }
 
   @Override
