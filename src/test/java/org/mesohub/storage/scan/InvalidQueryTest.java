@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.storage.scan.engine.Scans;
 
 class InvalidQueryTest {
   private final World world = new World(1, 4, 20, World.MINUTE);
@@ -33,6 +35,8 @@ class InvalidQueryTest {
 
   @Test
   void namesTheNewestCommit() {
+    assertThatThrownBy(() -> Scans.commit(CatalogueState.empty("hub"), 19))
+        .hasMessageContaining("only the owner of a station has its history");
     refuses(asOf(5), "as of commit 5: the newest commit is 4; use 1 to 4, or 0 for the newest");
     refuses(asOf(-1), "as of commit -1: the newest commit is 4; use 1 to 4, or 0 for the newest");
     assertThat(engine.open(world.state(), asOf(4)).header().commit()).isEqualTo(4);

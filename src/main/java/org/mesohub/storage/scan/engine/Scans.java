@@ -222,6 +222,11 @@ public record Scans(
     if (asOfCommit == Long.MAX_VALUE) {
       return at.commit();
     }
+    if (asOfCommit != 0 && at.commit() == 0) {
+      throw new InvalidQueryException(
+          "as of commit %d: this cluster has no commits, and only the owner of a station has its history; ask that cluster, or leave out the commit"
+              .formatted(asOfCommit));
+    }
     if (asOfCommit < 0 || asOfCommit > at.commit()) {
       throw new InvalidQueryException(
           "as of commit %d: the newest commit is %d; use %d to %d, or 0 for the newest"
