@@ -3,6 +3,7 @@ package org.mesohub.node.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -266,6 +267,136 @@ class LaterFilesIT extends CommandsOnNode {
                     hour -> hour == 12 ? "5.2" : hour == 13 ? "24.6" : hour == 15 ? "12.8" : "0")))
         .contains("625 mm in one row");
     assertThat(values("--network rain")).hasSize(48);
+  }
+
+  /** A daily counter after a shower at 14:00. */
+  private static String counter(int hour) {
+    return hour < 14 ? "0" : hour == 14 ? "1.2" : "3.4";
+  }
+
+  private static String rain(int day, IntFunction<String> cells) {
+    return day("time,Temp (C),Rain", day, hour -> number(air(hour)) + "," + cells.apply(hour));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"--accept", "--units metric", "--column Rain=mm", "--column Rain=rain~mm"})
+  void aCounterWhoseFirstFilesWereDryIsAskedAboutOnce(String answer) {
+    String network = "dry" + answer.length();
+    put(network, "--zone UTC " + answer, rain(1, hour -> "0"));
+    put(network, "", rain(2, hour -> hour == 23 ? "0.2" : "0"));
+    String wet = rain(3, LaterFilesIT::counter);
+    String week =
+        IntStream.range(4, 10)
+            .mapToObj(day -> rain(day, hour -> day == 6 ? counter(hour) : "0"))
+            .map(table -> table.substring(table.indexOf('\n') + 1))
+            .collect(Collectors.joining("", wet, ""));
+
+    assertThat(heldBack(network, "", wet)).containsOnlyOnce("hardly ever fall");
+    assertThat(heldBack(network, "", week)).containsOnlyOnce("hardly ever fall");
+    put(network, "--column Rain=precipitation_since_local_midnight[mm]", week);
+    put(network, "", rain(10, LaterFilesIT::counter));
+
+    assertThat(values("--network " + network))
+        .contains("2024-07-10T23:00 precipitation_since_local_midnight[mm]=3.4");
+  }
+
+  @Test
+  void amountsThatResembleACounterAreAskedAboutOnce() {
+    put("steady", "--zone UTC --units metric", rain(1, hour -> "0"));
+    heldBack("steady", "", rain(2, LaterFilesIT::counter));
+    put("steady", "--column Rain=rain~mm", rain(2, LaterFilesIT::counter));
+    put("steady", "", rain(3, LaterFilesIT::counter));
+
+    assertThat(values("--network steady --var precipitation"))
+        .contains("2024-07-03T23:00 lwe_thickness_of_precipitation_amount[mm]=3.4");
+  }
+
+  private static String sun(int day, double noon) {
+    return day(
+        "time,Temp (C),Sun",
+        day,
+        hour ->
+            String.format(
+                Locale.ROOT,
+                "%.1f,%.2f",
+                air(hour),
+                noon * Math.max(0, Math.sin((hour - 5) * Math.PI / 14))));
+  }
+
+  @Test
+  void aSummerWithoutSunIsAskedAboutOnce() {
+    String watts = "--column Sun=surface_downwelling_shortwave_flux_in_air[W/m2]";
+    put("sun", "--zone UTC " + watts, sun(1, 900));
+    put("shade", "--zone UTC " + watts, sun(1, 900));
+
+    assertThat(heldBack("sun", "--accept", sun(2, 3.2)))
+        .containsOnlyOnce("far too little sun")
+        .contains("[MJ/m2]/3600s = Sun");
+    put(
+        "sun",
+        "--remember --column Sun=integral_wrt_time_of_surface_downwelling_shortwave_flux_in_air[MJ/m2]/3600s",
+        sun(2, 3.2));
+    put("sun", "", sun(3, 3.2));
+    assertThat(put("shade", watts, sun(2, 3.2)).err()).contains("far too little sun");
+    put("shade", "", sun(3, 3.2));
+
+    assertThat(values("--network sun")).anyMatch(one -> one.matches(".*03T12.*MJ/m2.*=3.20"));
+    assertThat(values("--network shade")).anyMatch(one -> one.matches(".*03T12.*=3.20"));
+  }
+
+  @Test
+  void sendersAreNeverHeldBack() throws Exception {
+    String key = ok("console create sent/CONSOLE").strip();
+    for (int day = 1; day <= 2; day++) {
+      var lines = new StringBuilder();
+      for (int hour = 0; hour < 24; hour++) {
+        var time = LocalDateTime.of(2024, 7, day, hour, 0);
+        String temperature = number(day == 1 ? air(hour) * 1.8 + 32 : air(hour));
+        String rain = day == 1 ? "0" : counter(hour);
+        lines.append(
+            "m,station=LINES temp_f=%s,rain_mm=%s %d\n"
+                .formatted(temperature, rain, time.toEpochSecond(ZoneOffset.UTC)));
+        if (Math.abs(24 * day + hour - 48) <= 4) {
+          post(
+              "/data/report/" + key,
+              "tempf=%s&dateutc=2024-7-%d+%d:0:0".formatted(temperature, day, hour));
+        }
+      }
+      post("/write?db=sent&precision=s", lines.toString());
+    }
+
+    assertThat(values("--network sent --station LINES")).hasSize(2 * 48);
+    assertThat(values("--network sent --station CONSOLE")).hasSize(9);
+  }
+
+  @Test
+  void aRuleNamesOneOfTwoGaugesByItsHeading() {
+    put(
+        "gauges",
+        "--zone UTC --column Tips=rain~mm --column Weighed~rain=precipitation[mm]#1",
+        "time,Tips,Weighed rain\n2024-07-01 12:00,1,2\n2024-07-01 13:00,3,4\n");
+    String rule = " -s gauges/X --from 2024-07-01T%d:00Z --to 2024-07-01T%<d:30Z --reason test";
+
+    ok("flag -v Tips --as bad" + rule.formatted(12));
+    ok("flag -v Weighed~rain --as bad" + rule.formatted(13));
+    ok("adjust -v Tips --gain 2" + rule.formatted(13));
+
+    assertThat(values("--network gauges --qc remove"))
+        .map(value -> value.replaceFirst(".*=", ""))
+        .filteredOn(value -> value.matches("[0-9.]+"))
+        .containsExactly("2", "6");
+  }
+
+  @Test
+  void aProfileDoesNotWarnOfAColumnThatHasBeenAnswered() {
+    String doubt = "does not say what its temperature sensors measure";
+    IntFunction<String> table = day -> hobo(7, day).replace("H08 Temp.", "Temp");
+
+    assertThat(put("unsaid", "", table.apply(14)).err()).contains(doubt);
+    assertThat(put("said", "--column $3=soil_temperature[Cel]@-0.1", table.apply(14)).err())
+        .doesNotContain(doubt);
+    assertThat(put("said", "", table.apply(15)).err()).doesNotContain(doubt);
   }
 
   private static String stations(int first, int last, int rows, String start) {

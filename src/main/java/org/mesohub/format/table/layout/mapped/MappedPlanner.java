@@ -152,12 +152,24 @@ public final class MappedPlanner {
         null);
   }
 
+  /** The headings whose meaning neither the put nor a record gives. */
+  private List<String> unanswered() {
+    MappingOverrides given = found.corrections;
+    return IntStream.range(0, table.width())
+        .filter(index ->
+            given == null
+                || given.mapping.values().keySet().stream()
+                    .noneMatch(reference -> References.findAll(table, reference).contains(index)))
+        .mapToObj(table::name)
+        .toList();
+  }
+
   private TableSection plan(boolean isWide) {
     mapping.warnings().forEach(context::warn);
     if (!mapping.source().note().isEmpty()) {
       context.note(mapping.source().note());
     }
-    if (mapping.source().warnsOf(table.names())) {
+    if (mapping.source().warnsOf(table.names()) && mapping.source().warnsOf(unanswered())) {
       context.warn(mapping.source().warning());
     }
     KeyField station = isWide ? KeyField.station(context) : station();
