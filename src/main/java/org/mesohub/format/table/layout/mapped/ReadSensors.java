@@ -88,7 +88,10 @@ public final class ReadSensors {
             .getOrDefault(reference, planned.scales().getOrDefault(reference, BigDecimal.ONE)),
         seconds,
         basis,
-        basis.decides() && column != null && index >= 0 && isProvisional(index, column, basis == Basis.ANSWERED && overrides.use(index, reference) != null),
+        basis.decides()
+            && column != null
+            && index >= 0
+            && isProvisional(reference, index, column),
         null);
   }
 
@@ -116,11 +119,17 @@ public final class ReadSensors {
         : overrides.givenUnit(index).isEmpty() ? Basis.DETECTED : Basis.ANSWERED;
   }
 
-  /** Dry rows fit every kind of rain, and detection takes rain for amounts until it sees more. */
-  private boolean isProvisional(int index, Column column, boolean isAnswered) {
+  /**
+   * Dry rows fit every kind of rain. Amounts are borne out by their falls, or by an answer that is
+   * given in view of wet rows.
+   */
+  private boolean isProvisional(String reference, int index, Column column) {
+    ColumnTable.Entry use = overrides.use(index, reference);
+    boolean isAnsweredNow =
+        use != null && (use.origin().isSender() || use.origin() == ColumnOrigin.REMEMBERED);
     return column.variable().contains("precipitation")
         && !ColumnMeanings.showsRain(
             found.table.values(index),
-            !isAnswered && column.variable().equals(PlainNames.PRECIPITATION));
+            !isAnsweredNow && column.variable().equals(PlainNames.PRECIPITATION));
   }
 }
