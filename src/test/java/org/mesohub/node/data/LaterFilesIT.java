@@ -91,6 +91,7 @@ class LaterFilesIT extends CommandsOnNode {
     String wind = day("", 2, hour -> "2002," + number(3 + hour % 4)).strip();
     assertThat(heldBack("bare", "--accept", wind)).contains("it may be another variable");
     put("bare", "--column $3=wind_speed[m/s]", wind);
+    assertThat(heldBack("bare", "", wind.replace("07-02", "07-03"))).contains("has no heading");
     assertThat(values("--network bare --var air_temperature"))
         .contains("2024-07-02T15:00 air_temperature[Cel]=29.1");
   }

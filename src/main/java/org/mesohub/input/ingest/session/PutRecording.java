@@ -1,5 +1,7 @@
 package org.mesohub.input.ingest.session;
 
+import org.mesohub.format.table.mapping.ColumnIdentity;
+import org.mesohub.observation.Column;
 import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -73,6 +75,9 @@ record PutRecording(
           .forEach(subject -> settings.put(subject, recall.settings().get(subject)));
     }
     settings.putAll(table.settings());
+    if (isAmbiguous()) {
+      settings.put(TableRecall.AMBIGUOUS, "yes");
+    }
     List<String> further =
         stations.stream()
             .map(store.current(table.table().network()))
@@ -108,7 +113,30 @@ record PutRecording(
                     + failure.getMessage()));
       }
     }
+    if (settings.containsKey(TableRecall.AMBIGUOUS)) {
+      notices.removeIf(one -> one.code() == PutCode.RECORD_DIFFERS);
+      notices.add(
+          Notice.note(
+              "the station has several tables of this shape without a heading, so give the columns with each file"));
+    }
     return notices;
+  }
+
+  /** Whether a column without a heading has another variable than in the station's other files. */
+  private boolean isAmbiguous() {
+    return recall.isListed
+        && !options.answering().remember()
+        && ColumnIdentity.POSITION.matcher(table.table().headings().getFirst()).matches()
+        && (recall.settings().containsKey(TableRecall.AMBIGUOUS)
+            || table.sensors().stream()
+                .anyMatch(read ->
+                    recall.sensors().stream()
+                        .anyMatch(old ->
+                            old.hasHeadingOf(read) && !variable(old).equals(variable(read)))));
+  }
+
+  private static String variable(SensorRecord sensor) {
+    return Optional.ofNullable(sensor.untimed()).map(Column::variable).orElse("");
   }
 
   /** A put never replaces what a curator has said. */

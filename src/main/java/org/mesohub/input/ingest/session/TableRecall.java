@@ -40,6 +40,9 @@ import org.mesohub.proto.v1.RememberedAnswer;
  * the column, so that no running series changes.
  */
 final class TableRecall implements Recall {
+  /** Subject of the setting for a table without a heading that has had several meanings. */
+  static final String AMBIGUOUS = "#ambiguous";
+
   private static final int DAY_SECONDS = 86_400;
 
   /** Of so many recorded columns, a station that has any values of a table has one. */
@@ -182,7 +185,7 @@ final class TableRecall implements Recall {
                     || !ColumnIdentity.isPositional(one.heading())
                     || ColumnIdentity.of(one.heading(), recorded).isPresent());
     if (isListed) {
-      settled.forEach(taken::add);
+      settled.filter(any -> !settings.containsKey(AMBIGUOUS)).forEach(taken::add);
       return;
     }
     boolean isNew = !isStored(Answers.ANY_COLUMN);
