@@ -12,15 +12,17 @@ import org.mesohub.format.Question;
  * @param given the sender's answers: mapping lines by the headings of their table
  * @param report whether a refusal with questions is returned as a {@link PutPreview}
  * @param review whether a table with new headings raises the question {@link Question#COLUMNS}
+ * @param confirmsChanges whether a departure from earlier files raises {@link Question#CHANGES}
  */
 public record Answering(
     Answers.Mode mode,
     boolean remember,
     Map<List<String>, String> given,
     boolean report,
-    boolean review) {
+    boolean review,
+    boolean confirmsChanges) {
   public static final Answering DEFAULT =
-      new Answering(Answers.Mode.DEFAULT, false, Map.of(), false, false);
+      new Answering(Answers.Mode.DEFAULT, false, Map.of(), false, false, false);
 
   /** The sender's lines for a table: those for every table, then its own. */
   public String lines(List<String> headings) {

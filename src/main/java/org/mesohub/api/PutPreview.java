@@ -22,6 +22,8 @@ import org.mesohub.observation.notice.Notice;
  * @param listed the first entries of a station list
  * @param named the stations that title lines name; a put does not store these names
  * @param stations the first distinct ones
+ * @param continued the first stations that have earlier files of the table, and may be its own
+ * @param remembered how the earlier files of its station were read
  * @param notice the refusal as data; null if it has no code
  */
 public record PutPreview(
@@ -35,6 +37,8 @@ public record PutPreview(
     List<StationRecord> listed,
     List<StationRecord> named,
     List<StationKey> stations,
+    List<StationKey> continued,
+    List<Remembered> remembered,
     @Nullable Notice notice) {
   /** A row with one text for each column; empty for no value. */
   public record Row(StationKey station, long timeMicros, List<String> cells) {}

@@ -25,6 +25,9 @@ public record Question(
   /** The option of the question that offers a look at the columns. Nothing answers it. */
   public static final String COLUMNS = "columns";
 
+  /** The option of the question whether a file may be read differently from earlier ones. */
+  public static final String CHANGES = "changes";
+
   /** The most questions of one input. */
   public static final int COUNT_MAX = 500;
 

@@ -2,6 +2,7 @@ package org.mesohub.format;
 
 import java.nio.charset.Charset;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.FieldMeaning;
@@ -47,6 +48,11 @@ public interface SensorRecords {
    */
   default @Nullable Charset encoding(String network, byte[] head) {
     return null;
+  }
+
+  /** Which of some profiles has read the earlier files of a station; empty if that is unclear. */
+  default Optional<String> profile(String network, String station, List<Question.Choice> offered) {
+    return Optional.empty();
   }
 
   /** The lines of the answer for a console's field; may be empty. */

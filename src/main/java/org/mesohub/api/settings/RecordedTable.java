@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,12 +45,57 @@ public record RecordedTable(
 
   static final String ANY_SOURCE = "*";
 
+  /** A heading that has nothing of a mapping's syntax. */
+  private static final Pattern NAMEABLE = Pattern.compile("[^*+|:=?\\p{Cntrl}]+");
+
   /**
    * What a curator has said.
    *
    * @param stored what is known of its making
    */
   public record Made(FieldChanges.Change change, StoredSensors.Change stored) {}
+
+  /** Release 0.5.0 named the columns of a profile by position if their headings take two lines. */
+  public RecordedTable {
+    if (!stored.getProfile().isEmpty()
+        && stored.getEntriesList().stream()
+            .flatMap(entry -> entry.getSensorsList().stream())
+            .anyMatch(one -> !heading(answer, one.getHeading()).equals(one.getHeading()))) {
+      StoredSensors.Builder named = stored.toBuilder();
+      named.getEntriesBuilderList().forEach(entry -> nameColumns(answer, entry));
+      named.getReplacedBuilderList().stream()
+          .filter(StoredSensors.Replaced.Builder::hasRecords)
+          .forEach(replaced -> nameColumns(answer, replaced.getRecordsBuilder()));
+      stored = named.build();
+    }
+  }
+
+  private static void nameColumns(RememberedAnswer table, StoredSensors.Entry.Builder entry) {
+    entry.getSensorsBuilderList().forEach(one -> one.setHeading(heading(table, one.getHeading())));
+    Map.copyOf(entry.getSettingsMap()).forEach((subject, value) -> {
+      if (subject.startsWith(OWN_FACTOR)) {
+        String reference = subject.substring(OWN_FACTOR.length());
+        entry.removeSettings(subject).putSettings(OWN_FACTOR + heading(table, reference), value);
+      }
+    });
+  }
+
+  /** The heading at a position such as {@code $3}, if no other column has it; else the reference. */
+  public String heading(String reference) {
+    return heading(answer, reference);
+  }
+
+  private static String heading(RememberedAnswer table, String reference) {
+    if (!reference.startsWith("$") || !ColumnIdentity.POSITION.matcher(reference).matches()) {
+      return reference;
+    }
+    int index = Integer.parseInt(reference.substring(1)) - 1;
+    String name = index < table.getHeadingsCount() ? table.getHeadings(index) : "";
+    return NAMEABLE.matcher(name).matches()
+            && table.getHeadingsList().stream().filter(name::equalsIgnoreCase).count() == 1
+        ? name
+        : reference;
+  }
 
   public String id() {
     return answer.getId();

@@ -16,6 +16,8 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ConfirmationPrompt;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ProgressMeter;
+import org.mesohub.cli.terminal.TextTable;
+import org.mesohub.format.ControlCodes;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.v1.Preview;
@@ -34,6 +36,7 @@ final class PutDialog {
   private final boolean severalFiles;
   private final Map<Topic, String> answers = new HashMap<>();
   private final List<PutHeader.Answer> lines = new CopyOnWriteArrayList<>();
+  private final Set<Preview.Remembered> confirmed = new HashSet<>();
   private volatile boolean ended;
 
   /** The notices of a put that has departed from a record. */
@@ -68,6 +71,7 @@ final class PutDialog {
     return header
         .setAsk(!header.getAccept())
         .setReview(true)
+        .setConfirmChanges(!header.getAccept() && !header.getDryRun())
         .clearAnswers()
         .addAllAnswers(ofAll)
         .addAllAnswers(lines);
@@ -101,7 +105,7 @@ final class PutDialog {
     while (true) {
       requireInput();
       asking(header).setReview(!isReviewed);
-      PutResponse done = send.apply(header.build());
+      PutResponse done = sendConfirming(file, header, send);
       if (!header.getAsk() || done.getQuestionsCount() == 0) {
         return done;
       }
@@ -114,7 +118,7 @@ final class PutDialog {
         continue;
       }
       if (fresh.isEmpty()) {
-        return send.apply(header.setAsk(false).build());
+        return sendConfirming(file, header.setAsk(false), send);
       }
       Question offer = fresh.stream().filter(ColumnReview::isOffer).findFirst().orElse(null);
       ColumnReview review = offer == null ? null : ColumnReview.of(console, offer, done);
@@ -132,6 +136,48 @@ final class PutDialog {
         meter.aside(() -> first.forEach(one -> answer(file, one, done.getPreview(), header)));
       }
     }
+  }
+
+  /** Sends a file, and once more if the person confirms that it departs from earlier files. */
+  private PutResponse sendConfirming(
+      String file, PutHeader.Builder header, Function<PutHeader, PutResponse> send) {
+    PutResponse done = send.apply(header.build());
+    Question question =
+        done.getQuestionsList().stream()
+            .filter(one -> one.getOption().equals(org.mesohub.format.Question.CHANGES))
+            .findFirst()
+            .orElse(null);
+    if (question == null) {
+      return done;
+    }
+    List<Preview.Remembered> changes =
+        done.getPreview().getRememberedList().stream()
+            .filter(one -> !one.getInstead().isEmpty())
+            .toList();
+    meter.aside(() -> confirmChanges(file + ": " + question.getReason(), changes));
+    return send.apply(header.setConfirmChanges(false).build());
+  }
+
+  private void confirmChanges(String reason, List<Preview.Remembered> changes) {
+    if (confirmed.containsAll(changes)) {
+      return;
+    }
+    requireInput();
+    console.message(reason + ":");
+    var table = new TextTable(false);
+    table.row("", "earlier files", "this file");
+    for (Preview.Remembered one : changes) {
+      String subject = one.getOption().isEmpty() ? one.getHeading() : "--" + one.getOption();
+      table.row(subject, one.getEarlier(), one.getInstead());
+    }
+    table.render().lines().forEach(line -> console.err().println("  " + ControlCodes.inLine(line)));
+    if (!confirm("store it with these changes?")) {
+      requireInput();
+      throw new CliException(
+          ExitCode.REFUSED,
+          "not stored; to read it as the earlier files were, put it without those answers");
+    }
+    confirmed.addAll(changes);
   }
 
   /** Asks for the units of a table, or if that is done, shows its columns. */
@@ -211,7 +257,7 @@ final class PutDialog {
     if (!replace && !remember) {
       return;
     }
-    header.setAsk(false).setReportQuestions(false).setRemember(remember);
+    header.setAsk(false).setConfirmChanges(false).setReportQuestions(false).setRemember(remember);
     try {
       if (replace) {
         // The node replays the token only for the same bytes: nothing is reverted if the file has

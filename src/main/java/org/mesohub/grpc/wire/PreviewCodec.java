@@ -1,7 +1,9 @@
 package org.mesohub.grpc.wire;
 
+import java.util.List;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PutPreview;
+import org.mesohub.api.Remembered;
 import org.mesohub.format.InputTable;
 import org.mesohub.format.Question;
 import org.mesohub.format.StationRecord;
@@ -44,6 +46,16 @@ final class PreviewCodec {
       out.addNamedBuilder().setStation(name(entry.key())).setName(entry.name());
     }
     preview.stations().forEach(key -> out.addStations(name(key)));
+    preview.continued().forEach(key -> out.addContinued(name(key)));
+    for (Remembered one : preview.remembered()) {
+      out.addRememberedBuilder()
+          .setOption(one.option())
+          .setHeading(one.heading())
+          .setEarlier(one.earlier())
+          .setInstead(one.instead())
+          .setBasis(one.basis())
+          .addAllChoices(choices(one.choices()));
+    }
     if (!preview.tables().isEmpty()) {
       out.addAllVariables(VariableChoices.all());
     }
@@ -60,13 +72,18 @@ final class PreviewCodec {
         .setNotice(message(question.notice()));
     out.setColumn(question.column()).setProposal(question.proposal());
     out.addAllHeadings(question.headings());
-    question
-        .choices()
-        .forEach(choice ->
-            out.addChoicesBuilder()
+    out.addAllChoices(choices(question.choices()));
+  }
+
+  private static List<Preview.Choice> choices(List<Question.Choice> choices) {
+    return choices.stream()
+        .map(choice ->
+            Preview.Choice.newBuilder()
                 .setValue(choice.value())
                 .setLabel(choice.label())
-                .setNotice(message(choice.notice())));
+                .setNotice(message(choice.notice()))
+                .build())
+        .toList();
   }
 
   private static void table(InputTable table, Preview.Table.Builder out) {

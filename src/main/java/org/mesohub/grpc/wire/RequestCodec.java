@@ -322,7 +322,8 @@ public final class RequestCodec {
         header.getRemember(),
         given,
         header.getReportQuestions(),
-        header.getReview() && header.getAsk());
+        header.getReview() && header.getAsk(),
+        header.getConfirmChanges());
   }
 
   private static PutOptions.Hints hints(PutHeader header) {

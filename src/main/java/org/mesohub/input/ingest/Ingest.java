@@ -63,6 +63,7 @@ import org.mesohub.input.ingest.commit.SourceCleanup;
 import org.mesohub.input.ingest.commit.StationPut;
 import org.mesohub.input.ingest.sensor.SensorService;
 import org.mesohub.input.ingest.sensor.ValueCorrector;
+import org.mesohub.input.ingest.session.EarlierFiles;
 import org.mesohub.input.ingest.session.FairScheduler;
 import org.mesohub.input.ingest.session.LargePutLimiter;
 import org.mesohub.input.ingest.session.OverflowPut;
@@ -360,17 +361,21 @@ public final class Ingest implements AutoCloseable {
         remembered == null
             ? null
             : new PutAnswers(remembered, options, collector, new FileNames(editWriter));
+    Answers inScope = own == null ? answers : own.within(answers);
+    EarlierFiles earlier =
+        remembered == null ? null : new EarlierFiles(remembered, inScope, options);
     var readerOptions =
         new ReaderOptions(BATCH_ROWS, network, settings.limits.putBytesMax())
             .withTemporary(settings.spillFolder)
             .withProfiles(settings.profiles.select(options.format()))
-            .withAnswers(own == null ? answers : own.within(answers))
+            .withAnswers(earlier == null ? inScope : inScope.withRecords(earlier))
             .withHints(hints);
     PutSeries.Ticket ticket =
         options.series() == null
             ? null
             : series.computeIfAbsent(options.series(), key -> newSeries()).join();
-    return new StreamingPutSession(shared, options, readerOptions, putId, collector, ticket, own);
+    return new StreamingPutSession(
+        shared, options, readerOptions, putId, collector, ticket, own, earlier);
   }
 
   /**

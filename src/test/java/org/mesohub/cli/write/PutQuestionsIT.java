@@ -76,6 +76,58 @@ class PutQuestionsIT {
   }
 
   @Test
+  void anAnswerThatDiffersIsShownBeforeAnythingIsStored() throws IOException {
+    String put = "put @a.csv --network changed --station A";
+    String table = "time,Temp\n2024-01-14 10:00,36.9\n2024-01-14 11:00,37.4\n";
+    write("a.csv", table);
+    script(put + " --zone -06:00 --column Temp=air_temperature[degF]");
+    write("a.csv", table.replace("-01-", "-07-"));
+    String changed = put + " --zone America/Chicago --units metric";
+
+    Run declined = terminal("\n", changed);
+
+    assertThat(declined.code).isNotZero();
+    assertThat(declined.err)
+        .containsPattern("--zone +-06:00 +America/Chicago")
+        .containsPattern("Temp +Temperature, °F +Temperature, °C");
+    assertThat(rows("changed")).doesNotContain("2024-07");
+    assertThat(terminal("y\nn\n", changed).code).isZero();
+    assertThat(rows("changed")).contains("2024-07-14T15:00:00Z");
+
+    write("a.csv", table.replace("-01-", "-02-"));
+    Run same = terminal("", put + " --zone Etc/GMT+6 --units english");
+    assertThat(same.code).as(same.err).isZero();
+  }
+
+  @Test
+  void aStationRemembersWhichProfileHasItsUnits() throws IOException {
+    String put = "put @a.txt --network davis --station A";
+    String export =
+        """
+        \t\tTemp\tHi\tLow\tOut\tHi\t
+        Date\tTime\tOut\tTemp\tTemp\tHum\tSpeed\tRain
+        1/14/2024\t10:00\t36.9\t37.0\t36.1\t80\t9.0\t2
+        1/14/2024\t11:00\t37.4\t37.5\t36.8\t78\t7.0\t1
+        """;
+    write("a.txt", export);
+    script(put + " --zone UTC --format weatherlink-us --column $8=precipitation[mm]*0.2");
+    write("a.txt", export.replace("1/14", "2/14"));
+
+    Run next = terminal("", put);
+
+    assertThat(next.code).as(next.err).isZero();
+    assertThat(script("sensors list davis/A").out).contains("Temp Out", "Rain").doesNotContain("$");
+    assertThat(rows("davis").lines().filter(row -> row.contains("T10:00")))
+        .hasSize(2)
+        .allMatch(row -> row.contains(",0.4"));
+    assertThat(script(put.replace("station A", "station B")).err).contains("does not state its");
+    write("a.txt", export.replace("1/14", "3/14"));
+    assertThat(terminal("n\n", put + " --format weatherlink-kmh --zone UTC").err)
+        .containsPattern("Temp Out +Temperature, °F +Temperature, °C");
+    assertThat(rows("davis")).doesNotContain("2024-03");
+  }
+
+  @Test
   void aColumnWithoutAHeadingTakesATypedVariable() throws IOException {
     write("a.csv", "2024-02-01 10:00,9.4\n2024-02-01 11:00,8.7\n2024-02-01 12:00,8.1\n");
 
@@ -220,7 +272,7 @@ class PutQuestionsIT {
     }
     write("a.csv", text + "2024-02-01 20:00,2,70\n");
 
-    Run replaced = terminal("y\n", put + "+05:30");
+    Run replaced = terminal("y\ny\n", put + "+05:30");
 
     assertThat(replaced.code).as(replaced.err).isZero();
     assertThat(rows("grown")).doesNotContain(":00:00Z").hasLineCount(14);
@@ -233,10 +285,12 @@ class PutQuestionsIT {
     String put = "put @a.csv --network rotated --station A --zone UTC";
     script(put);
     var typed =
-        new FilterInputStream(new ByteArrayInputStream("y\n".getBytes(UTF_8))) {
+        new FilterInputStream(new ByteArrayInputStream("y\nyes\n".getBytes(UTF_8))) {
           @Override
           public int read() throws IOException {
-            write("a.csv", RAIN.replace("-02-", "-03-"));
+            if (available() <= "yes\n".length()) { // the first answer confirms the change
+              write("a.csv", RAIN.replace("-02-", "-03-"));
+            }
             return super.read();
           }
         };
@@ -339,7 +393,7 @@ class PutQuestionsIT {
     Run renamed = script("network rename before after");
     assertThat(renamed.code).as(renamed.err).isZero();
 
-    terminal("y\n", "put @a.csv --network after --station A --zone UTC");
+    terminal("y\ny\n", "put @a.csv --network after --station A --zone UTC");
 
     assertThat(rows("after")).doesNotContain(":30:").hasLineCount(3);
   }

@@ -49,7 +49,7 @@ record UploadTasks(ManagedNode node, User user) {
   }
 
   private void replaceTheAmounts(Path file, String rows) throws Exception {
-    user.chooseFile(PICKER, file).sees("this network remembers", "Unchanged " + rows);
+    user.chooseFile(PICKER, file).sees("Read as the earlier files", "Unchanged " + rows);
     user.choose("Neerslagintensiteit", "Not stored");
     user.choose("Neerslagsom", "Precipitation since 00 UTC").sees("press Replace", READY);
     user.press("Replace…").sees(rows + " rows will be removed").press("Replace");

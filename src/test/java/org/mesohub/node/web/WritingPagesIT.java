@@ -66,6 +66,9 @@ class WritingPagesIT {
       })('%s', 'own')\
       """;
 
+  private static final String AS_BEFORE = "Read as the earlier files of this station were";
+  private static final String OPEN_QUESTIONS = "document.querySelectorAll('.option.open').length";
+
   @RegisterExtension static final Chromium CHROMIUM = new Chromium();
   @TempDir static Path folder;
   private static NodeFixture open;
@@ -89,9 +92,14 @@ class WritingPagesIT {
   }
 
   private static String send(NodeFixture node, String path, String body) throws Exception {
+    return send(node, "admin-secret", path, body);
+  }
+
+  private static String send(NodeFixture node, String token, String path, String body)
+      throws Exception {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(root(node) + path))
-            .headers("authorization", "Bearer admin-secret", "content-type", "application/json")
+            .headers("authorization", "Bearer " + token, "content-type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(body))
             .build();
     return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
@@ -370,6 +378,134 @@ class WritingPagesIT {
     }
     send(open, "observations/later.csv", table.replace("T10", "T11"));
     assertThat(new NodeClient(open.port()).table("yard", "private_air_temperature")).hasSize(2);
+  }
+
+  private static String toa5(String station, int month) {
+    return """
+        "TOA5","%s","CR1000","1234","CR1000.Std.32","CPU:met.CR1","5678","Hourly"
+        "TIMESTAMP","RECORD","AirTC_Avg","RH"
+        "TS","RN","Deg C","%%"
+        "","","Avg","Smp"
+        "2024-0%2$d-14 10:00:00",1,20.5,41
+        "2024-0%2$d-14 11:00:00",2,21.5,40
+        """
+        .formatted(station, month);
+  }
+
+  private static String weatherLink(int month) {
+    return """
+        \t\tTemp\tHi\tLow\tOut\tHi\t
+        Date\tTime\tOut\tTemp\tTemp\tHum\tSpeed\tRain
+        %1$d/14/2024\t10:00\t36.9\t37.0\t36.1\t80\t9.0\t0.02
+        %1$d/14/2024\t11:00\t37.4\t37.5\t36.8\t78\t7.0\t0.01
+        """
+        .formatted(month);
+  }
+
+  private static User choose(User user, String name, String text) throws Exception {
+    return user.chooseFile(UploadTasks.PICKER, Files.writeString(folder.resolve(name), text));
+  }
+
+  @Test
+  void aLoggersNextFileAsksNothingAndAnotherZoneIsAChange() throws Exception {
+    send(open, "observations/june.dat?network=ranch&zone=-06:00&remember", toa5("Tower", 6));
+    try (var user = new User(CHROMIUM.newBrowser(), "desktop", List.of())) {
+      user.browser().open(root(open) + "#/upload");
+      choose(user, "july.dat", toa5("Tower", 7))
+          .sees(AS_BEFORE, "earlier files: -06:00", "ranch/Tower 2024-07-14 16:00", "then store")
+          .sees("As in earlier files")
+          .look("upload-remembered");
+      assertThat(user.browser().value(OPEN_QUESTIONS)).isEqualTo("0");
+
+      // The click ends the editing, so the change has not been shown yet.
+      user.fill("Time zone", "America/Chicago").press("Store").sees("Not stored yet");
+      user.sees("Time zone -06:00 America/Chicago", "in the new way too").seesNo(AS_BEFORE).look("upload-changed");
+      user.fill("Time zone", "").sees(AS_BEFORE).seesNo("This file").press("Store");
+      user.sees("Stored july.dat");
+    }
+    assertThat(send(open, "observations?dry-run", toa5("Tower", 8)))
+        .as("a script's put keeps the default network")
+        .contains("does not state the time zone");
+  }
+
+  @Test
+  void onlyStationsThatATokenMayWriteAreProposed() throws Exception {
+    send(guarded, "observations?network=rival&zone=UTC", toa5("Pole", 6));
+    String davis = "&zone=UTC&format=weatherlink-us";
+    send(guarded, "observations?network=rival&station=SECRET" + davis, weatherLink(1));
+    for (String file : List.of(toa5("Pole", 7), weatherLink(2))) {
+      assertThat(send(guarded, "observations?preview", file)).contains("rival/");
+      assertThat(send(guarded, "farm-secret", "observations?preview&network=farm", file))
+          .contains("\"continued\":[]", "\"remembered\":[]")
+          .doesNotContain("rival", "SECRET");
+    }
+    assertThat(
+            send(
+                guarded,
+                "farm-secret",
+                "observations?preview&network=rival&station=SECRET",
+                weatherLink(2)))
+        .doesNotContain("rival/", "earlier");
+
+    send(guarded, "observations?network=farm&zone=-06:00", toa5("Pole", 6));
+    assertThat(send(guarded, "farm-secret", "observations?preview", toa5("Pole", 7)))
+        .contains("\"continued\":[\"farm/Pole\"]");
+    try (var user = new User(CHROMIUM.newBrowser(), "desktop", List.of())) {
+      user.browser().open(root(guarded) + "#/upload");
+      enterToken(user.browser(), "admin-secret");
+      choose(user, "pole.dat", toa5("Pole", 7)).sees("Several stations have").press("farm");
+      user.sees(AS_BEFORE, "farm/Pole 2024-07-14 16:00");
+    }
+  }
+
+  @Test
+  void aWeatherLinkStationRemembersItsUnitsAndKeepsItsSensors() throws Exception {
+    try (var node = new NodeFixture(folder.resolve("davis"));
+        var user = new User(CHROMIUM.newBrowser(), "desktop", List.of())) {
+      user.browser().open(root(node) + "#/upload");
+      // An undone upload leaves neither its units nor its zone.
+      firstWeatherLinkFile(user, "°C, km/h, hPa, mm", "Europe/London");
+      user.press("Undo…").press("Undo").sees("Undone");
+      firstWeatherLinkFile(user, "°F, mph, inHg, in", "-06:00");
+
+      choose(user, "february.txt", weatherLink(2))
+          .sees(AS_BEFORE, "Only farm/BARN has", "files: °F, mph, inHg, in", "files: -06:00")
+          .look("upload-weatherlink");
+      assertThat(user.browser().value(OPEN_QUESTIONS)).isEqualTo("0");
+      user.press("°C, km/h, hPa, mm").sees("Temp Out Temperature, °F Temperature, °C");
+      user.seesNo("Read as").seesNo("Read with").look("upload-weatherlink-changed");
+      user.press("Store").sees("Stored february.txt").press("Undo…").press("Undo").sees("Undone");
+      choose(user, "february.txt", weatherLink(2)).sees(AS_BEFORE, "files: °F, mph", "then store");
+      user.press("Store").sees("Stored february.txt");
+
+      user.browser().open(root(node) + "#/station?station=farm/BARN");
+      user.manage("Sensors").sees("Temp Out", "Hi Speed").seesNo("$");
+      user.in("Precipitation, in").sees("Rain").press("Change");
+      user.choose("Unit in the input", "mm").press("Preview").sees("4 stored values");
+      user.press("Change").sees("Rain is now Precipitation, mm, over 1 h");
+      choose(user.press("Upload"), "march.txt", weatherLink(3))
+          .sees(AS_BEFORE, "corrected under Sensors", "then store");
+      user.press("Store").sees("Stored march.txt");
+      user.browser().open(root(node) + "#/station?station=farm/BARN");
+      user.manage("Sensors").in("Precipitation, mm").sees("Rain", "6 values");
+      assertThat(user.text()).containsOnlyOnce("Precipitation");
+      user.press("Done");
+
+      String other = "observations?network=hill&station=TOP&zone=UTC&format=weatherlink-ms";
+      send(node, other, weatherLink(1));
+      choose(user.press("Upload"), "april.txt", weatherLink(4)).sees("Several stations have");
+      assertThat(user.valueOf("Station")).isEmpty();
+      user.press("BARN").sees(AS_BEFORE, "farm/BARN 2024-04-14 16:00");
+      assertThat(user.browser().value(OPEN_QUESTIONS)).isEqualTo("0");
+    }
+  }
+
+  private static void firstWeatherLinkFile(User user, String units, String zone) throws Exception {
+    choose(user, "january.txt", weatherLink(1)).fill("Network", "farm").press(units);
+    user.sees("does not name its station").fill("Station", "BARN").browser().press("Enter");
+    user.fill("Time zone", zone).browser().press("Enter");
+    user.sees("farm/BARN 2024-01-14", "then store").seesNo("earlier files").press("Store");
+    user.sees("Stored january.txt");
   }
 
   @Test

@@ -2,6 +2,7 @@ package org.mesohub.format.table.layout;
 
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -154,7 +155,7 @@ public final class TableLayouts {
       Profile profile, ColumnMapping given, ReaderOptions options, RowSink sink) {
     ColumnMapping mapping = profile.mapping();
     if (!mapping.source().question().isEmpty()) {
-      throw profileRefusal(mapping.source().question());
+      return reader(chosen(mapping.source().question(), given, options, sink), given, options, sink);
     }
     var context =
         new TableContext(
@@ -163,16 +164,37 @@ public final class TableLayouts {
         context, sample -> MappedPlanner.open(profile.name(), mapping, sample, given));
   }
 
-  private static FormatException profileRefusal(String text) {
+  /** The offered profile that the station remembers; throws the question if there is none. */
+  private static Profile chosen(
+      String text, ColumnMapping given, ReaderOptions options, RowSink sink) {
     List<Question.Choice> profiles =
         OFFER
             .matcher(text)
             .results()
             .map(offer -> new Question.Choice(offer.group(1), offer.group(2)))
             .toList();
-    return profiles.isEmpty()
-        ? new FormatException(text)
-        : FormatException.asking(text, new Question("format", text.split(";", 2)[0], profiles));
+    if (profiles.isEmpty()) {
+      throw new FormatException(text);
+    }
+    // A file that names its stations is a download, whose units are chosen each time.
+    List<Profile> ofLoggers =
+        profiles.stream()
+            .map(offer -> options.profiles().select(offer.value()).selectedProfile())
+            .filter(Objects::nonNull)
+            .filter(one ->
+                one.mapping().source().question().isEmpty()
+                    && !one.mapping().roles().containsKey(Role.STATION))
+            .toList();
+    if (ofLoggers.size() == profiles.size()) {
+      String station = settings(options.hints(), given, null).station();
+      String name =
+          options.answers().records().profile(options.defaultNetwork(), station, profiles).orElse("");
+      if (!name.isEmpty()) {
+        sink.note(PutCode.RECORD_USED.of("format " + name));
+        return options.profiles().named(name);
+      }
+    }
+    throw FormatException.asking(text, new Question("format", text.split(";", 2)[0], profiles));
   }
 
   private static TableSection detect(

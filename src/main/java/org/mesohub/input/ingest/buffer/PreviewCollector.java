@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PutPreview;
+import org.mesohub.api.Remembered;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.InputTable;
 import org.mesohub.format.Question;
@@ -40,6 +41,8 @@ public final class PreviewCollector {
   private final List<StationRecord> listed = new ArrayList<>();
   private final Map<StationKey, StationRecord> named = new LinkedHashMap<>();
   private final Set<StationKey> stations = new LinkedHashSet<>();
+  private List<StationKey> continued = List.of();
+  private List<Remembered> remembered = List.of();
 
   private record Row(StationKey station, long timeMicros, Map<Column, String> cells) {}
 
@@ -83,6 +86,12 @@ public final class PreviewCollector {
     if (station.fault() == null && (named.size() < NAMED_MAX || named.containsKey(station.key()))) {
       named.put(station.key(), station);
     }
+  }
+
+  /** See {@link PutPreview}. */
+  public void earlier(List<StationKey> continued, List<Remembered> remembered) {
+    this.continued = continued;
+    this.remembered = remembered;
   }
 
   void sheets(List<String> names) {
@@ -129,6 +138,8 @@ public final class PreviewCollector {
         List.copyOf(listed),
         List.copyOf(named.values()),
         List.copyOf(stations),
+        continued,
+        remembered,
         refusal == null ? null : refusal.notice());
   }
 

@@ -70,7 +70,7 @@ final class ChangePlan {
                 row -> table.isEmpty() || (row.table() != null && row.table().id().equals(table)))
             .toList();
     List<SensorList.Row> matches =
-        candidates.stream().filter(row -> row.sensor().heading().equalsIgnoreCase(name)).toList();
+        candidates.stream().filter(row -> row.hasHeading(name)).toList();
     if (matches.isEmpty()) {
       matches = candidates.stream().filter(row -> row.hasColumn(name)).toList();
     }
@@ -189,7 +189,7 @@ final class ChangePlan {
           "'%s' is named twice; give it one meaning".formatted(present.heading()));
     }
     try {
-      SensorRecord next = GivenColumns.meaning(meaning, present);
+      SensorRecord next = withInterval(GivenColumns.meaning(meaning, present), present, table);
       var correction = new Correction(table, next.withBasis(Basis.SET, false), List.of());
       corrections.add(correction);
       if (ColumnText.isMark(meaning) && !Objects.equals(next.column(), present.column())) {
@@ -199,6 +199,20 @@ final class ChangePlan {
       throw ApiException.invalid(
           "the meaning of '%s': %s".formatted(present.heading(), e.getMessage()));
     }
+  }
+
+  /** A meaning without an interval keeps that of a profile, and so does a new unit of any table. */
+  private static SensorRecord withInterval(
+      SensorRecord next, SensorRecord present, RecordedTable table) {
+    Column from = present.untimed();
+    Column to = next.untimed();
+    if (from == null || to == null || to.intervalSeconds() > 0 || table.isField()) {
+      return next;
+    }
+    boolean isNewUnit = to.variable().equals(from.variable()) && !to.unit().equals(from.unit());
+    return isNewUnit || (!table.stored().getProfile().isEmpty() && to.kind() == from.kind())
+        ? next.withMeaning(to.withInterval(from.intervalSeconds()), next.scale())
+        : next;
   }
 
   /** Gives a sensor the first number, from its own on, that no other has for its variable. */

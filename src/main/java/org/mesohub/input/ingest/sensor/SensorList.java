@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.settings.AnswerLines;
 import org.mesohub.api.settings.RecordedTable;
 import org.mesohub.api.settings.SensorStore;
+import org.mesohub.api.settings.StationTables;
 import org.mesohub.format.ColumnText;
 import org.mesohub.format.FieldChanges;
 import org.mesohub.format.SensorRecord;
@@ -46,6 +47,14 @@ record SensorList(
       return table == null || table.isField();
     }
 
+    /** Whether a name is its heading, or the position of that in the table of a profile. */
+    boolean hasHeading(String name) {
+      return sensor.heading().equalsIgnoreCase(name)
+          || (table != null
+              && !table.stored().getProfile().isEmpty()
+              && sensor.heading().equalsIgnoreCase(table.heading(name)));
+    }
+
     /** Whether a name is that of its column, in any form that a list or a page shows. */
     boolean hasColumn(String name) {
       Column column = sensor.column();
@@ -61,8 +70,9 @@ record SensorList(
 
   List<Row> rows() {
     List<Row> rows = new ArrayList<>();
+    var tables = new StationTables(store, (key, column) -> stored.containsKey(column), any -> true);
     for (RecordedTable table : store.tables(network)) {
-      if (station.isEmpty() || table.mayHave(station)) {
+      if (station.isEmpty() || (table.mayHave(station) && !tables.isShadow(table, station))) {
         rows.addAll(table.isField() ? ofField(table) : ofTable(table));
       }
     }

@@ -20,11 +20,13 @@ import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutPreview;
 import org.mesohub.api.PutSession;
+import org.mesohub.api.Remembered;
 import org.mesohub.format.Answers;
 import org.mesohub.format.ContractText;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReaders;
 import org.mesohub.format.KnownStations;
+import org.mesohub.format.Question;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.profile.Profiles;
 import org.mesohub.input.ingest.buffer.PreviewCollector;
@@ -89,6 +91,7 @@ public final class StreamingPutSession implements PutSession {
   private final @Nullable MessageDigest digest;
   private final ReaderOptions readerOptions;
   private final @Nullable PutAnswers answers;
+  private final @Nullable EarlierFiles earlierFiles;
   private final @Nullable PreviewCollector preview;
 
   /** Null unless the put belongs to a series. */
@@ -121,8 +124,10 @@ public final class StreamingPutSession implements PutSession {
       String putId,
       PutCollector collector,
       PutSeries.@Nullable Ticket ticket,
-      @Nullable PutAnswers answers) {
+      @Nullable PutAnswers answers,
+      @Nullable EarlierFiles earlierFiles) {
     this.answers = answers;
+    this.earlierFiles = earlierFiles;
     this.ticket = ticket;
     this.shared = shared;
     this.options = options;
@@ -141,7 +146,9 @@ public final class StreamingPutSession implements PutSession {
     this.readerOptions =
         readerOptions.withAnswers(options.answering().addTo(readerOptions.answers()));
     this.preview =
-        isPreview() || options.answering().mode() == Answers.Mode.ASK
+        isPreview()
+                || options.answering().mode() == Answers.Mode.ASK
+                || options.answering().confirmsChanges()
             ? collector.startPreview()
             : null;
   }
@@ -463,6 +470,7 @@ public final class StreamingPutSession implements PutSession {
     PulledInput input = file;
     if (input != null) {
       parse(() -> format = input.readToEnd());
+      compareWithEarlierFiles();
       if (refusal != null) {
         throw refusal;
       }
@@ -483,6 +491,24 @@ public final class StreamingPutSession implements PutSession {
     if (known != null) {
       stations = null;
       shared.stations.release(known);
+    }
+  }
+
+  /** Runs before the commit, which changes the records. */
+  private void compareWithEarlierFiles() {
+    boolean confirms = options.answering().confirmsChanges() && refusal == null;
+    if (earlierFiles == null || preview == null || !(isPreview() || confirms)) {
+      return;
+    }
+    List<Remembered> remembered = earlierFiles.compare(collector.sensors());
+    preview.earlier(isPreview() ? earlierFiles.stations(refusal) : List.of(), remembered);
+    if (confirms && remembered.stream().anyMatch(Remembered::isChanged)) {
+      parse(() -> {
+        String reason = "this file would be read differently from the station's earlier files";
+        throw FormatException.asking(
+            reason + "; nothing was stored: correct the answers, or confirm the changes",
+            new Question(Question.CHANGES, reason, List.of()));
+      });
     }
   }
 

@@ -29,6 +29,18 @@ const UNITS = {
   Ly: "langleys",
 };
 
+/** @type {Record<string, string>} By the basis of a column's record. */
+const ORIGINS = {
+  assumed: "Remembered: an accepted proposal",
+  answered: "Remembered: an earlier answer",
+  set: "Remembered: corrected under Sensors",
+  borrowed: "Remembered: as at other stations of the network",
+};
+
+/** @type {(record?: import("./request.js").Remembered) => string} */
+const originText = (record) =>
+  !record ? "" : record.instead ? `Changed from ${record.earlier}` : (ORIGINS[record.basis] ?? "As in earlier files");
+
 const INTERVALS = [0, 60, 300, 600, 900, 1800, 3600, 10800, 21600, 43200, 86400];
 
 /** @type {(code: string) => string} */
@@ -212,17 +224,21 @@ function meaningText({ role, target }, variables) {
  * @param {Source[]} columns
  * @param {Variable[]} variables
  * @param {Editor | null} editor null if the columns cannot be corrected
+ * @param {(column: Source) => import("./request.js").Remembered | undefined} recordOf
  */
-export function columnTable(columns, variables, editor) {
+export function columnTable(columns, variables, editor, recordOf) {
   const rows = columns.map((column, i) => {
     const { examples, role, target, doubt, notice } = column;
-    const notes = target
-      ? [...qualifiers(target), doubt && `Check: ${noticeText(notice ?? doubt)}.`].filter(Boolean)
-      : [];
+    const record = recordOf(column);
+    const notes = [
+      ...(target ? qualifiers(target) : []),
+      originText(record),
+      target && doubt && `Check: ${noticeText(notice ?? doubt)}.`,
+    ].filter(Boolean);
     const isNumber = target && target.kind !== "TEXT";
     return h(
       "tr",
-      { className: target?.unit === OPEN || doubt ? "open" : role || target ? "" : "ignored" },
+      { className: target?.unit === OPEN || doubt || record?.instead ? "open" : role || target ? "" : "ignored" },
       h(
         "th",
         { scope: "row" },

@@ -55,6 +55,9 @@ const FIELDS = {
   mapping: { label: "Mapping", hint: "One that you saved earlier, or lines such as “missing : -99”." },
 };
 
+/** @type {(option: string) => string} */
+export const optionLabel = (option) => FIELDS[option].label;
+
 /** @type {(option: string) => HTMLElement} */
 export const fieldLink = (option) =>
   h("button", { type: "button", className: "link", onclick: () => reveal(option) }, FIELDS[option].label);
@@ -141,7 +144,7 @@ export class OptionForm {
       id,
       spellcheck: "",
       autocomplete: "off",
-      "aria-describedby": `${id}-reason ${id}-hint`,
+      "aria-describedby": `${id}-reason ${id}-source ${id}-hint`,
       oninput: () => this.chosen.add(option),
       onchange: () => this.flush(),
     });
@@ -155,18 +158,20 @@ export class OptionForm {
       );
     if (suggestions) input.setAttribute("list", suggestions.id);
     const reason = h("p", { id: `${id}-reason` });
+    const source = h("p", { id: `${id}-source` });
     const choices = h("div", { className: "choices", role: "group", "aria-label": label, hidden: true });
     const element = h(
       "div",
       { className: `option ${option}` },
       h("label", { htmlFor: id }, label),
       reason,
+      source,
       choices,
       input,
       suggestions,
       h("small", { id: `${id}-hint` }, hint),
     );
-    return { element, input, reason, choices };
+    return { element, input, reason, source, choices };
   }
 
   /** @returns {Options} those that are set */
@@ -224,8 +229,54 @@ export class OptionForm {
 
   /** Shows the question for the table's units, which then stays. */
   offerUnits() {
-    const { element } = this.fields.units;
+    this.show("units");
+  }
+
+  /** @param {string} option */
+  show(option) {
+    const { element } = this.fields[option];
     if (element.parentElement !== this.asked) this.asked.append(element);
+  }
+
+  /**
+   * @param {string} option
+   * @param {Question["choices"]} offered
+   */
+  offerChoices(option, offered) {
+    const { choices } = this.fields[option];
+    choices.hidden = !offered.length;
+    choices.replaceChildren(
+      ...offered.map(({ value, label, notice }) =>
+        h(
+          "label",
+          {},
+          h("input", { type: "radio", name: option, value, onchange: () => this.set(option, value) }),
+          noticeText(notice ?? label),
+        ),
+      ),
+    );
+  }
+
+  /**
+   * Shows the values that apply unless the user gives others. They are not sent, so that the node's records decide.
+   * @param {import("./request.js").Remembered[]} remembered
+   * @param {Record<string, string>} reasons by option, why the page has filled it in
+   */
+  explain(remembered, reasons) {
+    for (const [option, { input, reason, source, choices }] of Object.entries(this.fields)) {
+      const known = remembered.find((one) => one.option === option);
+      if (known?.choices.length) this.offerChoices(option, known.choices);
+      const label = [...choices.querySelectorAll("label")].find(
+        (one) => one.control.value === known?.earlier,
+      )?.textContent;
+      input.placeholder = known?.earlier ?? "";
+      source.textContent = known
+        ? `Remembered from earlier files: ${label ?? known.earlier}.`
+        : (reasons[option] ?? "");
+      if (!source.textContent) continue;
+      reason.textContent = "";
+      this.show(option);
+    }
   }
 
   /** @param {string[]} sheets */
@@ -240,7 +291,7 @@ export class OptionForm {
   }
 
   /**
-   * Marks the open questions. An answered one stays where it is, so that the answer can be changed.
+   * Marks the open questions. An answered one stays where it is, so that the answer can be changed. Call it after `explain`.
    * @param {Question[]} questions
    * @returns {boolean} whether a proposal was taken
    */
@@ -250,23 +301,14 @@ export class OptionForm {
       const question = option === "mapping" ? undefined : questions.find((one) => one.option === option);
       element.classList.toggle("open", Boolean(question));
       if (question) {
-        if (element.parentElement !== this.asked) this.asked.append(element);
+        this.show(option);
         if (question.proposal && !this.proposed.has(option) && this.propose(option, question.proposal))
           this.proposed.add(option);
         reason.textContent = sentence(question.notice ?? question.reason);
-        choices.hidden = !question.choices.length;
-        choices.replaceChildren(
-          ...question.choices.map(({ value, label, notice }) =>
-            h(
-              "label",
-              {},
-              h("input", { type: "radio", name: option, value, onchange: () => this.set(option, value) }),
-              noticeText(notice ?? label),
-            ),
-          ),
-        );
+        this.offerChoices(option, question.choices);
       }
-      for (const radio of choices.querySelectorAll("input")) radio.checked = !question && radio.value === input.value;
+      for (const radio of choices.querySelectorAll("input"))
+        radio.checked = !question && radio.value === (input.value || input.placeholder);
     }
     return this.proposed.size > before;
   }

@@ -7,6 +7,7 @@ import { may, signedIn } from "../common/session.js";
 import { codeBlock } from "../common/snippets.js";
 import { Actions } from "./actions.js";
 import { columnOption, columnTable, unitSelect, withMeanings } from "./columns.js";
+import { Continuation, changeTable, changes, comparison, recordOf } from "./earlier.js";
 import { OptionForm, fieldLink, sentenceWithLinks, withFieldLinks } from "./form.js";
 import { stationListDialog } from "./list.js";
 import { corrected, gaps, mappingText, withOpenUnit, withPeriods } from "./mapping.js";
@@ -89,6 +90,7 @@ class Upload {
     if (named) this.correct(named, { role: "station" });
     else this.preview();
   });
+  continuation = new Continuation(this.form);
   proposals = new Proposals(() => this.preview());
   problems = h("div", { id: "upload-problems", role: "alert" });
   units = h("div", { className: "options" });
@@ -195,8 +197,13 @@ class Upload {
       this.namesNetworks = true;
       return false;
     }
+    if (!this.namesNetworks && this.continuation.propose(report)) {
+      this.reconsider();
+      return false;
+    }
+    const isPlaced = this.namesNetworks || this.continuation.isSettled;
     const place = await placement(report, options.station, how.signal);
-    if (!this.namesNetworks && this.proposeNetwork(place)) return false;
+    if (!isPlaced && this.proposeNetwork(place)) return false;
     this.zoning = { zone: localZone(options.zone), created: place.created };
 
     const { tables, variables, contradictions = [] } = report.preview;
@@ -223,15 +230,18 @@ class Upload {
       );
     }
     if (!options.units && !this.corrections.size && questions.some(asksForUnit)) this.form.offerUnits();
-    const aboutNetwork = this.namesNetworks || this.form.chosen.has("network") ? null : networkQuestion(place, allowed);
+    const aboutNetwork = isPlaced || this.form.chosen.has("network") ? null : networkQuestion(place, allowed);
+    const aboutOwner = this.continuation.question();
+    if (aboutOwner) questions.unshift(aboutOwner);
     if (aboutNetwork) questions.push(aboutNetwork);
+    this.form.explain(report.preview.remembered ?? [], this.continuation.reasons());
     if (this.form.ask(questions)) return false;
 
     const lacking = this.table ? gaps(columns) : [];
     const isComplete = !lacking.length && !withOpenUnit(columns).length;
     report.warnings.unshift(...place.warnings.map((text) => ({ ...plain(text), field: "network" })));
     const concerns = this.concerns(report);
-    const isReady = isComplete && !report.error && !aboutNetwork;
+    const isReady = isComplete && !report.error && !aboutNetwork && !aboutOwner;
     this.actions.offer(
       isReady ? { options, report, concerns, key: newKey() } : null,
       isReady ? concerns : this.assumptions(),
@@ -254,11 +264,17 @@ class Upload {
   }
 
   /** @type {(report: Report) => string[]} What the user must have been shown before the file is stored. */
-  concerns({ warnings, corrected: changed, rejected, rejectedCells }) {
+  concerns(report) {
+    const { warnings, corrected: changed, rejected, rejectedCells } = report;
     const counted = Object.entries({ changed, rejected, rejectedCells })
       .filter(([, n]) => n)
       .map(String);
-    return [...warnings.map((warning) => noticeText(warning)), ...counted, ...this.assumptions()];
+    return [
+      ...warnings.map((warning) => noticeText(warning)),
+      ...changes(report).map((change) => JSON.stringify(change)),
+      ...counted,
+      ...this.assumptions(),
+    ];
   }
 
   /** The answers that the page has filled in. */
@@ -266,7 +282,9 @@ class Upload {
     const { proposed, chosen, reported } = this.form;
     return [
       ...this.proposals.lines(),
-      ...[...proposed, "network"].filter((option) => !chosen.has(option)).flatMap((option) => reported[option] ?? []),
+      ...[...proposed, "network", "station"]
+        .filter((option) => !chosen.has(option))
+        .flatMap((option) => reported[option] ?? []),
     ];
   }
 
@@ -307,7 +325,7 @@ class Upload {
    * @param {Report} report
    * @param {Source[]} columns
    */
-  showColumns({ preview: { tables, sheets, listed } }, columns) {
+  showColumns({ preview: { tables, sheets, listed, remembered = [] } }, columns) {
     const { table, variables } = this;
     const editor = {
       variables,
@@ -331,11 +349,15 @@ class Upload {
         fieldLink("sheet"),
         ".",
       );
+    /** @type {(column: Source) => import("./request.js").Remembered | undefined} Tables may share headings. */
+    const record = (column) => (tables.length === 1 ? recordOf(column, remembered) : undefined);
     this.form.offerSheets(sheets);
     fill(
       this.columns,
       shown.length ? [h("h2", {}, "Columns"), h("p", { className: "fine" }, advice), partial] : [],
-      table ? columnTable(columns, variables, editor) : shown.map((one) => columnTable(one.columns, variables, null)),
+      table
+        ? columnTable(columns, variables, editor, record)
+        : shown.map((one) => columnTable(one.columns, variables, null, record)),
     );
     const open = withOpenUnit(columns);
     for (const { reference } of open) if (!this.corrections.has(reference)) this.unitsAsked.add(reference);
@@ -435,10 +457,7 @@ class Upload {
           "Read as a list of stations. ",
           link("Change the columns", () => this.readAsList(this.listColumns)),
         ),
-      report.notes.some(({ code }) => code === "answer_used")
-        ? h("p", {}, "Read with the answers that this network remembers.")
-        : report.notes.some(({ code }) => code === "record_used") &&
-            h("p", {}, "Read as the earlier files of this station were."),
+      ready && comparison(report),
     );
     const rejects = rejectList(report);
     if (ready) {
@@ -450,17 +469,17 @@ class Upload {
         this.zoning.zone &&
           this.zoning.created.length > 0 &&
           h("p", {}, `New stations get the time zone ${this.zoning.zone}: ${some(this.zoning.created)}.`),
+        changeTable(report, Boolean(given.remember)),
         warningList(report.warnings),
-        firstRows(report, given.zone),
+        firstRows(report, given.zone ?? report.preview.remembered?.find(({ option }) => option === "zone")?.earlier),
         rejects,
         noteList(report),
       );
     } else {
       fill(this.result, rejects && !lacking ? [h("h2", {}, "Why nothing can be stored"), rejects] : []);
     }
-    const jump = link(report.warnings.length ? "Check the warnings" : "Check the preview", () =>
-      this.result.scrollIntoView(),
-    );
+    const checked = changes(report).length ? "changes" : report.warnings.length ? "warnings" : "preview";
+    const jump = link(`Check the ${checked}`, () => this.result.scrollIntoView());
     fill(
       status,
       ready

@@ -10,7 +10,7 @@ import { count, counted, h, variable } from "../common/words.js";
 export const LINKS_MAX = 12;
 
 /** @type {(label: string, headings: unknown[], rows: unknown[][]) => HTMLElement} */
-const grid = (label, headings, rows) =>
+export const grid = (label, headings, rows) =>
   h(
     "div",
     { className: "grid", tabIndex: 0, role: "region", "aria-label": label },

@@ -11,6 +11,7 @@ import { authorized } from "../common/write.js";
  * @typedef {{heading: string, reference: string, examples: string[], role: string, part: number, target?: Column, own: Column, doubt: string, notice?: Notice}} Source
  * @typedef {{settings: string[], columns: Source[], draft: string}} Table
  * @typedef {{option: string, reason: string, notice?: Notice, column: string, proposal: string, choices: {value: string, label: string, notice?: Notice}[]}} Question
+ * @typedef {{option: string, heading: string, earlier: string, instead: string, basis: string, choices: Question["choices"]}} Remembered
  * @typedef {{id: string, kind: string, units: string[]}} Variable
  * @typedef {object} Preview
  * @property {string} refusal
@@ -24,6 +25,8 @@ import { authorized } from "../common/write.js";
  * @property {{station: string, name: string, latitude: string, longitude: string, elevation: string}[]} listed
  * @property {{station: string, name: string}[]} [named]
  * @property {string[]} stations
+ * @property {string[]} [continued]
+ * @property {Remembered[]} [remembered]
  * @property {Variable[]} variables
  * @typedef {object} Report
  * @property {number} stored

@@ -18,10 +18,10 @@ const ID_LENGTH_MAX = 32;
 const NAMES_MAX = 5;
 
 /** @type {(key: string) => string} */
-const networkOf = (key) => key.split("/", 1)[0];
+export const networkOf = (key) => key.split("/", 1)[0];
 
 /** @type {(key: string) => string} */
-const idOf = (key) => key.slice(key.indexOf("/") + 1);
+export const idOf = (key) => key.slice(key.indexOf("/") + 1);
 
 /** @type {(names: string[]) => string} */
 export const some = (names) =>

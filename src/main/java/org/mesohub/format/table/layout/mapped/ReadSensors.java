@@ -48,6 +48,9 @@ public final class ReadSensors {
       IntUnaryOperator seconds) {
     var read = new ReadSensors(found, overrides, planned);
     TableContext context = found.table.context();
+    if (!overrides.key.profile().isEmpty()) {
+      uses.allowJoinedNames(); // a profile joins the headings of each file in the same way
+    }
     List<SensorRecord> sensors = new ArrayList<>();
     for (int index = 0; index < found.table.width(); index++) {
       Column column = uses.target(index);
@@ -81,14 +84,19 @@ public final class ReadSensors {
         index < 0 ? "" : found.table.unit(index),
         index < 0,
         column == null || seconds == 0 ? column : column.withInterval(0),
-        overrides
-            .mapping
-            .scales()
-            .getOrDefault(reference, planned.scales().getOrDefault(reference, BigDecimal.ONE)),
+        scale(reference, index),
         seconds,
         basis,
         basis.decides() && column != null && index >= 0 && isProvisional(index, column, basis),
         null);
+  }
+
+  private BigDecimal scale(String reference, int index) {
+    Map<String, BigDecimal> given = overrides.mapping.scales();
+    BigDecimal byPosition = given.get("$" + (index + 1));
+    return given.getOrDefault(
+        reference,
+        byPosition != null ? byPosition : planned.scales().getOrDefault(reference, BigDecimal.ONE));
   }
 
   private Basis basis(String reference, int index, @Nullable Column column) {
