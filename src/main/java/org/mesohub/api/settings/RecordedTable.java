@@ -72,15 +72,20 @@ public record RecordedTable(
 
   private static void nameColumns(RememberedAnswer table, StoredSensors.Entry.Builder entry) {
     entry.getSensorsBuilderList().forEach(one -> one.setHeading(heading(table, one.getHeading())));
-    Map.copyOf(entry.getSettingsMap()).forEach((subject, value) -> {
-      if (subject.startsWith(OWN_FACTOR)) {
-        String reference = subject.substring(OWN_FACTOR.length());
-        entry.removeSettings(subject).putSettings(OWN_FACTOR + heading(table, reference), value);
-      }
-    });
+    Map.copyOf(entry.getSettingsMap())
+        .forEach((subject, value) -> {
+          if (subject.startsWith(OWN_FACTOR)) {
+            String reference = subject.substring(OWN_FACTOR.length());
+            entry
+                .removeSettings(subject)
+                .putSettings(OWN_FACTOR + heading(table, reference), value);
+          }
+        });
   }
 
-  /** The heading at a position such as {@code $3}, if no other column has it; else the reference. */
+  /**
+   * The heading at a position such as {@code $3}, if no other column has it; else the reference.
+   */
   public String heading(String reference) {
     return heading(answer, reference);
   }

@@ -20,7 +20,8 @@ import org.mesohub.observation.StationKey;
  * @param isStored whether a station has values in a column
  * @param permitted the networks that may be consulted
  */
-public record StationTables(SensorStore records, BiPredicate<StationKey, Column> isStored, Predicate<String> permitted) {
+public record StationTables(
+    SensorStore records, BiPredicate<StationKey, Column> isStored, Predicate<String> permitted) {
   /** Of so many recorded columns, a station that has any values of a table has one. */
   private static final int PROBES_MAX = 32;
 
@@ -47,7 +48,8 @@ public record StationTables(SensorStore records, BiPredicate<StationKey, Column>
         .flatMap(table ->
             table.stored().getStationsList().stream()
                 .map(table.current())
-                .filter(one -> id.isEmpty() ? !one.isEmpty() : one.equals(table.current().apply(id)))
+                .filter(
+                    one -> id.isEmpty() ? !one.isEmpty() : one.equals(table.current().apply(id)))
                 .filter(one -> storedColumns(table, one).findAny().isPresent())
                 .map(one -> new StationKey(records.network(table), one)))
         .distinct();
@@ -102,10 +104,10 @@ public record StationTables(SensorStore records, BiPredicate<StationKey, Column>
             .anyMatch(other -> other.lists(List.of(station)) && explains(other, table, station));
   }
 
-  private boolean explains(RecordedTable table, RecordedTable other, String station) {
+  private boolean explains(RecordedTable other, RecordedTable table, String station) {
     Set<Column> own = storedColumns(table, station).collect(Collectors.toSet());
     Set<Column> others = storedColumns(other, station).collect(Collectors.toSet());
-    return own.size() > others.size() && own.containsAll(others);
+    return others.size() > own.size() && others.containsAll(own);
   }
 
   private Stream<Column> storedColumns(RecordedTable table, String station) {

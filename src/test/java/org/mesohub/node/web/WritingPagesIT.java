@@ -34,6 +34,7 @@ class WritingPagesIT {
         tokens:
           - {principal: reader, token: reader-secret, rights: [read]}
           - {principal: farm, token: farm-secret, rights: [read, put], networks: [farm]}
+          - {principal: ranch, token: ranch-secret, rights: [read, put], networks: [ranch]}
           - {principal: admin, token: admin-secret, rights: [read, put, delete, curate]}
       """;
 
@@ -382,23 +383,23 @@ class WritingPagesIT {
 
   private static String toa5(String station, int month) {
     return """
-        "TOA5","%s","CR1000","1234","CR1000.Std.32","CPU:met.CR1","5678","Hourly"
-        "TIMESTAMP","RECORD","AirTC_Avg","RH"
-        "TS","RN","Deg C","%%"
-        "","","Avg","Smp"
-        "2024-0%2$d-14 10:00:00",1,20.5,41
-        "2024-0%2$d-14 11:00:00",2,21.5,40
-        """
+    "TOA5","%s","CR1000","1234","CR1000.Std.32","CPU:met.CR1","5678","Hourly"
+    "TIMESTAMP","RECORD","AirTC_Avg","RH"
+    "TS","RN","Deg C","%%"
+    "","","Avg","Smp"
+    "2024-0%2$d-14 10:00:00",1,20.5,41
+    "2024-0%2$d-14 11:00:00",2,21.5,40
+    """
         .formatted(station, month);
   }
 
   private static String weatherLink(int month) {
     return """
-        \t\tTemp\tHi\tLow\tOut\tHi\t
-        Date\tTime\tOut\tTemp\tTemp\tHum\tSpeed\tRain
-        %1$d/14/2024\t10:00\t36.9\t37.0\t36.1\t80\t9.0\t0.02
-        %1$d/14/2024\t11:00\t37.4\t37.5\t36.8\t78\t7.0\t0.01
-        """
+    \t\tTemp\tHi\tLow\tOut\tHi\t
+    Date\tTime\tOut\tTemp\tTemp\tHum\tSpeed\tRain
+    %1$d/14/2024\t10:00\t36.9\t37.0\t36.1\t80\t9.0\t0.02
+    %1$d/14/2024\t11:00\t37.4\t37.5\t36.8\t78\t7.0\t0.01
+    """
         .formatted(month);
   }
 
@@ -419,7 +420,9 @@ class WritingPagesIT {
 
       // The click ends the editing, so the change has not been shown yet.
       user.fill("Time zone", "America/Chicago").press("Store").sees("Not stored yet");
-      user.sees("Time zone -06:00 America/Chicago", "in the new way too").seesNo(AS_BEFORE).look("upload-changed");
+      user.sees("Time zone -06:00 America/Chicago", "in the new way too")
+          .seesNo(AS_BEFORE)
+          .look("upload-changed");
       user.fill("Time zone", "").sees(AS_BEFORE).seesNo("This file").press("Store");
       user.sees("Stored july.dat");
     }
@@ -435,26 +438,26 @@ class WritingPagesIT {
     send(guarded, "observations?network=rival&station=SECRET" + davis, weatherLink(1));
     for (String file : List.of(toa5("Pole", 7), weatherLink(2))) {
       assertThat(send(guarded, "observations?preview", file)).contains("rival/");
-      assertThat(send(guarded, "farm-secret", "observations?preview&network=farm", file))
+      assertThat(send(guarded, "ranch-secret", "observations?preview&network=ranch", file))
           .contains("\"continued\":[]", "\"remembered\":[]")
           .doesNotContain("rival", "SECRET");
     }
     assertThat(
             send(
                 guarded,
-                "farm-secret",
+                "ranch-secret",
                 "observations?preview&network=rival&station=SECRET",
                 weatherLink(2)))
         .doesNotContain("rival/", "earlier");
 
-    send(guarded, "observations?network=farm&zone=-06:00", toa5("Pole", 6));
-    assertThat(send(guarded, "farm-secret", "observations?preview", toa5("Pole", 7)))
-        .contains("\"continued\":[\"farm/Pole\"]");
+    send(guarded, "observations?network=ranch&zone=-06:00", toa5("Pole", 6));
+    assertThat(send(guarded, "ranch-secret", "observations?preview", toa5("Pole", 7)))
+        .contains("\"continued\":[\"ranch/Pole\"]");
     try (var user = new User(CHROMIUM.newBrowser(), "desktop", List.of())) {
       user.browser().open(root(guarded) + "#/upload");
       enterToken(user.browser(), "admin-secret");
-      choose(user, "pole.dat", toa5("Pole", 7)).sees("Several stations have").press("farm");
-      user.sees(AS_BEFORE, "farm/Pole 2024-07-14 16:00");
+      choose(user, "pole.dat", toa5("Pole", 7)).sees("Several stations have").press("ranch");
+      user.sees(AS_BEFORE, "ranch/Pole 2024-07-14 16:00");
     }
   }
 

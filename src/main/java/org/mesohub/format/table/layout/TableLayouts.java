@@ -155,7 +155,8 @@ public final class TableLayouts {
       Profile profile, ColumnMapping given, ReaderOptions options, RowSink sink) {
     ColumnMapping mapping = profile.mapping();
     if (!mapping.source().question().isEmpty()) {
-      return reader(chosen(mapping.source().question(), given, options, sink), given, options, sink);
+      return reader(
+          chosen(mapping.source().question(), given, options, sink), given, options, sink);
     }
     var context =
         new TableContext(
@@ -188,7 +189,11 @@ public final class TableLayouts {
     if (ofLoggers.size() == profiles.size()) {
       String station = settings(options.hints(), given, null).station();
       String name =
-          options.answers().records().profile(options.defaultNetwork(), station, profiles).orElse("");
+          options
+              .answers()
+              .records()
+              .profile(options.defaultNetwork(), station, profiles)
+              .orElse("");
       if (!name.isEmpty()) {
         sink.note(PutCode.RECORD_USED.of("format " + name));
         return options.profiles().named(name);

@@ -69,8 +69,7 @@ final class ChangePlan {
             .filter(
                 row -> table.isEmpty() || (row.table() != null && row.table().id().equals(table)))
             .toList();
-    List<SensorList.Row> matches =
-        candidates.stream().filter(row -> row.hasHeading(name)).toList();
+    List<SensorList.Row> matches = candidates.stream().filter(row -> row.hasHeading(name)).toList();
     if (matches.isEmpty()) {
       matches = candidates.stream().filter(row -> row.hasColumn(name)).toList();
     }

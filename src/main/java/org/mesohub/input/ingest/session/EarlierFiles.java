@@ -23,7 +23,6 @@ import org.mesohub.format.ColumnText;
 import org.mesohub.format.FieldChanges;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
-import org.mesohub.format.ReadOption;
 import org.mesohub.format.Recall;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.format.SensorRecord.Basis;
@@ -130,8 +129,7 @@ public final class EarlierFiles implements SensorRecords {
   }
 
   private static boolean asksForStation(FormatException refusal) {
-    return refusal.questions().stream()
-        .anyMatch(question -> question.option().equals(ReadOption.STATION.parameter()));
+    return refusal.questions().stream().anyMatch(question -> question.option().equals("station"));
   }
 
   /** Compares the tables of the put with their records; the changes come first. */
@@ -151,8 +149,7 @@ public final class EarlierFiles implements SensorRecords {
         return Stream.concat(settings(read.table(), table, id), columns(read, table, id));
       }
     }
-    return read.recalled().stream()
-        .map(one -> column(one, one, Remembered.BORROWED));
+    return read.recalled().stream().map(one -> column(one, one, Remembered.BORROWED));
   }
 
   private Stream<Remembered> settings(TableKey key, RecordedTable table, String station) {
@@ -167,12 +164,12 @@ public final class EarlierFiles implements SensorRecords {
                 key.profile(),
                 String::equals),
             option(
-                ReadOption.ZONE.parameter(),
+                "zone",
                 setting(table, station, "zone"),
                 zone == null ? "" : zone.getId(),
                 EarlierFiles::isSameZone),
             option(
-                ReadOption.TIME_FORMAT.parameter(),
+                "time-format",
                 setting(table, station, "timeformat"),
                 timeFormat.isEmpty() ? mapped.timeFormat() : timeFormat,
                 String::equals))
