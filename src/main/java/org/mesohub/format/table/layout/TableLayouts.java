@@ -2,10 +2,10 @@ package org.mesohub.format.table.layout;
 
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
@@ -23,7 +23,6 @@ import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.TableSettings;
 import org.mesohub.format.table.layout.columns.FlagFields;
-import org.mesohub.format.table.layout.mapped.ChosenProfiles;
 import org.mesohub.format.table.layout.mapped.MappedPlanner;
 import org.mesohub.format.table.layout.plain.PlainTables;
 import org.mesohub.format.table.layout.providers.GhcnhLayout;
@@ -155,46 +154,52 @@ public final class TableLayouts {
   private static DelimitedReader reader(
       Profile profile, ColumnMapping given, ReaderOptions options, RowSink sink) {
     ColumnMapping mapping = profile.mapping();
-    String question = mapping.source().question();
-    Function<Profile, TableSettings> settings =
-        one -> settings(options.hints(), one.mapping(), given.settings().zone());
-    if (question.isEmpty()) {
-      return new DelimitedReader(
-          new TableContext(options, settings.apply(profile), sink),
-          sample -> ChosenProfiles.open(profile, sample, given));
+    if (!mapping.source().question().isEmpty()) {
+      return reader(
+          chosen(mapping.source().question(), given, options, sink), given, options, sink);
     }
-    List<Profile> offered =
-        OFFER
-            .matcher(question)
-            .results()
-            .flatMap(offer ->
-                Stream.ofNullable(options.profiles().select(offer.group(1)).selectedProfile()))
-            .toList();
-    // The text is divided into cells before the station's choice is known.
-    if (options.hints().settings().station().isEmpty()
-        || offered.stream().map(settings).distinct().count() != 1) {
-      throw profileRefusal(question);
-    }
+    var context =
+        new TableContext(
+            options, settings(options.hints(), mapping, given.settings().zone()), sink);
     return new DelimitedReader(
-        new TableContext(options, settings.apply(offered.getFirst()), sink),
-        sample ->
-            ChosenProfiles.open(
-                ChosenProfiles.recalled(offered, sample)
-                    .orElseThrow(() -> profileRefusal(question)),
-                sample,
-                given));
+        context, sample -> MappedPlanner.open(profile.name(), mapping, sample, given));
   }
 
-  private static FormatException profileRefusal(String text) {
+  /** The offered profile that the station remembers; throws the question if there is none. */
+  private static Profile chosen(
+      String text, ColumnMapping given, ReaderOptions options, RowSink sink) {
     List<Question.Choice> profiles =
         OFFER
             .matcher(text)
             .results()
             .map(offer -> new Question.Choice(offer.group(1), offer.group(2)))
             .toList();
-    return profiles.isEmpty()
-        ? new FormatException(text)
-        : FormatException.asking(text, new Question("format", text.split(";", 2)[0], profiles));
+    if (profiles.isEmpty()) {
+      throw new FormatException(text);
+    }
+    // A file that names its stations is a download, whose units are chosen each time.
+    List<Profile> ofLoggers =
+        profiles.stream()
+            .map(offer -> options.profiles().select(offer.value()).selectedProfile())
+            .filter(Objects::nonNull)
+            .filter(one ->
+                one.mapping().source().question().isEmpty()
+                    && !one.mapping().roles().containsKey(Role.STATION))
+            .toList();
+    if (ofLoggers.size() == profiles.size()) {
+      String station = settings(options.hints(), given, null).station();
+      String name =
+          options
+              .answers()
+              .records()
+              .profile(options.defaultNetwork(), station, profiles)
+              .orElse("");
+      if (!name.isEmpty()) {
+        sink.note(PutCode.RECORD_USED.of("format " + name));
+        return options.profiles().named(name);
+      }
+    }
+    throw FormatException.asking(text, new Question("format", text.split(";", 2)[0], profiles));
   }
 
   private static TableSection detect(

@@ -156,7 +156,7 @@ record PutRecording(
     boolean areBorrowed = recall.borrowsSettings;
     List<String> own = new ArrayList<>(areBorrowed ? List.of() : settings);
     List<String> borrowed = new ArrayList<>(areBorrowed ? settings : List.of());
-    for (SensorRecord sensor : recall.columns.records().values()) {
+    for (SensorRecord sensor : table.recalled()) {
       if ((sensor.basis() != Basis.DETECTED || sensor.isScaled())
           && recall.sensors().stream().anyMatch(sensor::agreesWith)) {
         (recall.borrowed.stream().anyMatch(sensor::agreesWith) ? borrowed : own)
