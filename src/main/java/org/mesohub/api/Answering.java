@@ -1,10 +1,10 @@
 package org.mesohub.api;
 
-import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.util.List;
 import java.util.Map;
 import org.mesohub.format.Answers;
 import org.mesohub.format.Question;
+import org.mesohub.format.table.mapping.ColumnOrigin;
 
 /**
  * How a put treats the questions that its input raises.
@@ -33,6 +33,8 @@ public record Answering(
 
   /** Adds the mode and the sender's answers to the remembered ones. */
   public Answers addTo(Answers known) {
-    return known.withMode(mode).withLines(ColumnOrigin.ANSWER, (network, headings) -> lines(headings));
+    return known
+        .withMode(mode)
+        .withLines(ColumnOrigin.ANSWER, (network, headings) -> lines(headings));
   }
 }

@@ -1,15 +1,15 @@
 package org.mesohub.format;
 
-import java.util.stream.Collectors;
-import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.format.binary.container.InputSpool;
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.notice.PutCode;
 
@@ -130,7 +130,12 @@ final class AcceptingReader implements FormatReader {
             default -> hints;
           };
     }
-    return options.withHints(hints).withAnswers(options.answers().withLines(ColumnOrigin.ACCEPTED, (network, headings) -> lines(headings)));
+    return options
+        .withHints(hints)
+        .withAnswers(
+            options
+                .answers()
+                .withLines(ColumnOrigin.ACCEPTED, (network, headings) -> lines(headings)));
   }
 
   private String lines(List<String> headings) {

@@ -1,12 +1,12 @@
 package org.mesohub.format;
 
-import java.util.stream.Collectors;
-import java.util.function.BiConsumer;
-import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.StoredValues;
@@ -55,9 +55,7 @@ public record Answers(
     ACCEPT
   }
 
-  /**
-   * The lines of all origins. A reader asks for them before it asks anything about a table.
-   */
+  /** The lines of all origins. A reader asks for them before it asks anything about a table. */
   public String lines(String network, List<String> headings) {
     return ORIGINS.stream()
         .map(origin -> given.of(origin, network, headings))

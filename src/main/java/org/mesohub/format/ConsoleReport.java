@@ -1,6 +1,5 @@
 package org.mesohub.format;
 
-import org.mesohub.format.table.mapping.ColumnTable;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -24,6 +23,7 @@ import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.format.table.layout.columns.LoneHeading;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.text.DecimalParser;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.ClockReading;

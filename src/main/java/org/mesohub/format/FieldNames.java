@@ -1,6 +1,5 @@
 package org.mesohub.format;
 
-import org.mesohub.format.table.mapping.ColumnTable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -9,6 +8,7 @@ import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.format.table.layout.columns.LoneHeading;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.observation.Column;
 
 /** Where the values of a sender's field are stored if nobody has said what it means. */

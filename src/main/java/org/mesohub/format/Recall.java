@@ -1,8 +1,8 @@
 package org.mesohub.format;
 
-import org.mesohub.format.table.mapping.ColumnTable;
 import java.util.List;
 import java.util.Map;
+import org.mesohub.format.table.mapping.ColumnTable;
 
 /**
  * What earlier puts and curators contribute to one table. They spoke of other files, so evidence in

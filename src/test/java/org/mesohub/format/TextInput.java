@@ -3,10 +3,10 @@ package org.mesohub.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.List;
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import org.mesohub.observation.Timestamps;
 
 /** A text and the options of its put, which happens in 2026. */
@@ -58,7 +58,9 @@ public record TextInput(String text, SourceHints hints, Answers answers) {
   /** With answers that are remembered for any headings. */
   public TextInput answered(String... lines) {
     return new TextInput(
-        text, hints, answers.withLines(ColumnOrigin.ANSWER, (network, headings) -> String.join("\n", lines)));
+        text,
+        hints,
+        answers.withLines(ColumnOrigin.ANSWER, (network, headings) -> String.join("\n", lines)));
   }
 
   /** For a network that has columns of these variables. */

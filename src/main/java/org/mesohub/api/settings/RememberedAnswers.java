@@ -1,8 +1,5 @@
 package org.mesohub.api.settings;
 
-import org.mesohub.format.table.mapping.ColumnOrigin;
-import org.mesohub.format.table.mapping.ColumnTable;
-import org.mesohub.format.table.mapping.ColumnIdentity;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NetworkScope;
+import org.mesohub.format.table.mapping.ColumnIdentity;
+import org.mesohub.format.table.mapping.ColumnOrigin;
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.StoredSensors;
 import org.mesohub.proto.v1.RememberedAnswer;

@@ -1,14 +1,14 @@
 package org.mesohub.api.settings;
 
-import org.mesohub.format.FormatException;
-import org.mesohub.format.table.mapping.ColumnTable;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.math.BigDecimal;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.format.ColumnText;
+import org.mesohub.format.FormatException;
 import org.mesohub.format.SensorRecord;
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;

@@ -1,7 +1,5 @@
 package org.mesohub.format.records;
 
-import org.mesohub.format.table.mapping.ColumnTable;
-import org.mesohub.format.table.mapping.SensorNumbers;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +12,9 @@ import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.layout.columns.LoneHeading;
 import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.table.mapping.Glob;
+import org.mesohub.format.table.mapping.SensorNumbers;
 import org.mesohub.observation.Column;
 
 /**

@@ -1,6 +1,5 @@
 package org.mesohub.format.records;
 
-import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -27,6 +26,7 @@ import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.heading.SensorPlaces;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import org.mesohub.format.text.FieldText;
 import org.mesohub.format.text.LineSplitter;
 import org.mesohub.format.text.Utf8Input;
@@ -185,10 +185,13 @@ public final class MessageReader {
     Map<String, String> kept = new LinkedHashMap<>();
     ReaderOptions answered =
         options.withAnswers(
-            given.withLines(ColumnOrigin.REMEMBERED, (network, fields) ->
-                fields.stream()
-                    .map(field -> kept.getOrDefault(field, given.lines(network, List.of(field))))
-                    .collect(Collectors.joining("\n"))));
+            given.withLines(
+                ColumnOrigin.REMEMBERED,
+                (network, fields) ->
+                    fields.stream()
+                        .map(
+                            field -> kept.getOrDefault(field, given.lines(network, List.of(field))))
+                        .collect(Collectors.joining("\n"))));
     try {
       read.accept(answered);
     } catch (FormatException e) {

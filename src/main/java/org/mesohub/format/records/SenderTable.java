@@ -1,6 +1,5 @@
 package org.mesohub.format.records;
 
-import org.mesohub.format.table.mapping.SensorNumbers;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,6 +39,7 @@ import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;
+import org.mesohub.format.table.mapping.SensorNumbers;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Column;

@@ -1,14 +1,12 @@
 package org.mesohub.format.table;
 
-import org.mesohub.observation.Column;
-import java.util.function.Predicate;
-import org.mesohub.format.table.mapping.ColumnTable;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.Recall;
@@ -16,7 +14,9 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.SensorRecords;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.table.time.DateOrder;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.notice.Notice;
 

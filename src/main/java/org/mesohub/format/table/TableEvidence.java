@@ -1,6 +1,5 @@
 package org.mesohub.format.table;
 
-import org.mesohub.format.table.evidence.Overlap;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,6 +23,7 @@ import org.mesohub.format.table.evidence.ClockSteps;
 import org.mesohub.format.table.evidence.ColumnReading;
 import org.mesohub.format.table.evidence.Finding;
 import org.mesohub.format.table.evidence.Join;
+import org.mesohub.format.table.evidence.Overlap;
 import org.mesohub.format.table.evidence.RejectedRows;
 import org.mesohub.format.table.evidence.Replacements;
 import org.mesohub.format.table.evidence.Steps;

@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest;
 
-import org.mesohub.format.table.mapping.ColumnOrigin;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -45,6 +44,7 @@ import org.mesohub.format.ColumnWriters;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.profile.Profiles;
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import org.mesohub.input.ingest.buffer.Fingerprint;
 import org.mesohub.input.ingest.buffer.PutCollector;
 import org.mesohub.input.ingest.buffer.PutMemory;

@@ -6,10 +6,10 @@ public enum PutCode implements Code {
   PROPOSAL_ACCEPTED(Severity.WARNING, "{reason}; accepted: {answer}", Remedy.NONE),
   NETWORK_NOT_ALLOWED(
       Severity.ERROR,
-      "nothing was stored: the input has network '{network}', and this token is limited to the networks {allowed}",
+      "nothing was stored: the rows would go to network '{network}', and this token is limited to the networks {allowed}",
       Remedy.of(
-          "remove those rows, or give --network if the input names none",
-          "remove those rows, or choose the “Network” if the file names none")),
+          "give one of those with --network, or remove the rows that name another",
+          "choose one of those as the “Network”, or remove the rows that name another")),
   MAY_BE(Severity.NOTE, "it may be {column}", Remedy.NONE),
   PROPOSAL_NOT_APPLIED(
       Severity.WARNING,

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
@@ -21,6 +20,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.format.Answers;
 import org.mesohub.format.Collected;
 import org.mesohub.format.profile.Profiles;
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Timestamps;
@@ -168,10 +168,12 @@ class MessageDecoderTest {
           .contains("sensors set --network home 'temperature=air_temperature[Cel]'");
 
       answers =
-          answers.withLines(ColumnOrigin.REMEMBERED, (network, fields) ->
-              fields.equals(List.of("temperature"))
-                  ? "air_temperature[Cel] = temperature\nscale temperature : 0.1"
-                  : "");
+          answers.withLines(
+              ColumnOrigin.REMEMBERED,
+              (network, fields) ->
+                  fields.equals(List.of("temperature"))
+                      ? "air_temperature[Cel] = temperature\nscale temperature : 0.1"
+                      : "");
       assertCells("", payload, "air_temperature=1.5");
       assertCells(
           ", mapping: 'soil_temperature[Cel] = temperature'", payload, "soil_temperature=15");
@@ -311,7 +313,10 @@ class MessageDecoderTest {
   }
 
   private void answer(String field, String lines) {
-    answers = answers.withLines(ColumnOrigin.REMEMBERED, (network, fields) -> fields.equals(List.of(field)) ? lines : "");
+    answers =
+        answers.withLines(
+            ColumnOrigin.REMEMBERED,
+            (network, fields) -> fields.equals(List.of(field)) ? lines : "");
   }
 
   @Test

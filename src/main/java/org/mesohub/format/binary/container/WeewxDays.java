@@ -64,7 +64,8 @@ final class WeewxDays extends ForwardingSink {
 
   /** The options of the archive's reader, whose answers this notices. */
   ReaderOptions options() {
-    return options.withAnswers(options.answers().watchedBy((headings, lines) -> stated.append(lines)));
+    return options.withAnswers(
+        options.answers().watchedBy((headings, lines) -> stated.append(lines)));
   }
 
   @Override

@@ -1,7 +1,5 @@
 package org.mesohub.format.source.influx;
 
-import org.mesohub.format.table.mapping.ColumnTable;
-import org.mesohub.format.table.mapping.SensorNumbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +33,9 @@ import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.table.mapping.Glob;
+import org.mesohub.format.table.mapping.SensorNumbers;
 import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.FieldMeaning;
@@ -245,9 +245,7 @@ final class FieldColumns {
 
   private boolean isMapped(Destination to) {
     return !mapping.isBlank()
-        && lookUp(
-                ColumnTable.parse(mapping).values(), reference(to.name))
-            .isPresent();
+        && lookUp(ColumnTable.parse(mapping).values(), reference(to.name)).isPresent();
   }
 
   private void warnIfDoubtful(Field field, Column column, SensorTags sensor) {

@@ -1,6 +1,5 @@
 package org.mesohub.format.source.influx;
 
-import org.mesohub.format.table.mapping.ColumnTable;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -8,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.table.mapping.MappingLine;
 
 /**

@@ -1,9 +1,9 @@
 package org.mesohub.format.table.mapping;
 
-import java.util.regex.Matcher;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.mesohub.format.table.heading.Heading;
@@ -58,7 +58,8 @@ public record ColumnIdentity(String name, int rank, int count) {
     Matcher position = POSITION.matcher(line);
     var moved = new StringBuilder();
     while (position.find()) {
-      Optional<Integer> index = of(position.group(), recorded).flatMap(one -> one.indexIn(headings));
+      Optional<Integer> index =
+          of(position.group(), recorded).flatMap(one -> one.indexIn(headings));
       if (index.isEmpty()) {
         return Optional.empty();
       }
@@ -67,7 +68,9 @@ public record ColumnIdentity(String name, int rank, int count) {
     return Optional.of(position.appendTail(moved).toString());
   }
 
-  /** A heading's cell in the row of units, which follows the names as "name [unit]"; may be empty. */
+  /**
+   * A heading's cell in the row of units, which follows the names as "name [unit]"; may be empty.
+   */
   public static String unitCell(String heading, List<String> headings) {
     return headings.stream()
         .filter(one -> one.startsWith(heading + " ["))

@@ -22,7 +22,8 @@ import org.mesohub.observation.Column;
  * All that is said about the columns and settings of one table, and by whom. Records, answers,
  * mappings and options write it in any order; a mapping is its printed form. Not thread-safe.
  *
- * <p>An entry replaces those of a lower {@link ColumnOrigin}, and earlier ones of its own, that have
+ * <p>An entry replaces those of a lower {@link ColumnOrigin}, and earlier ones of its own, that
+ * have
  *
  * <ul>
  *   <li>the same setting,
@@ -40,7 +41,10 @@ public final class ColumnTable {
    * @param record from which it comes; null for none
    */
   public record Entry(
-      ColumnOrigin origin, MappingLine line, @Nullable Target target, @Nullable SensorRecord record) {
+      ColumnOrigin origin,
+      MappingLine line,
+      @Nullable Target target,
+      @Nullable SensorRecord record) {
     /** Whether it is part of a sensor record, and so no setting. */
     public boolean isOfSensor() {
       return target != null || line.kind().matches("ignore|scale");
@@ -90,7 +94,8 @@ public final class ColumnTable {
 
   /** Adds a record, for the column or name that a reference stands for. */
   public void write(SensorRecord record, String reference) {
-    ColumnOrigin origin = record.basis() == SensorRecord.Basis.SET ? ColumnOrigin.CURATOR : ColumnOrigin.RECORD;
+    ColumnOrigin origin =
+        record.basis() == SensorRecord.Basis.SET ? ColumnOrigin.CURATOR : ColumnOrigin.RECORD;
     add(origin, parse(Target.lines(record, reference)), record);
   }
 
@@ -318,7 +323,8 @@ public final class ColumnTable {
         lines.add(entry.line.text());
       } else if (entry.origin.compareTo(ColumnOrigin.MAPPING) < 0 && entry.target != null) {
         Column column = entry.target.column();
-        variables.add(entry.target.with(given.values().isEmpty() ? column : sensors.distinct(column)));
+        variables.add(
+            entry.target.with(given.values().isEmpty() ? column : sensors.distinct(column)));
       }
     }
     return ColumnMapping.parse(DETECTED + "\n" + String.join("\n", lines), variables);

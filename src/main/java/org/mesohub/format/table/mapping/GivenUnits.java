@@ -1,6 +1,5 @@
 package org.mesohub.format.table.mapping;
 
-import org.mesohub.format.SensorRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.mesohub.format.ColumnText;
+import org.mesohub.format.SensorRecord;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Variable;

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
  * @param columns those that it names
  * @param assigns whether it gives columns their use: a role, a variable, or none
  */
-public record MappingLine(String text, String key, String value, List<String> columns, boolean assigns) {
+public record MappingLine(
+    String text, String key, String value, List<String> columns, boolean assigns) {
   /** Other settings describe one station or file, or are needed before the headings are known. */
   private static final Pattern REUSABLE =
       Pattern.compile(

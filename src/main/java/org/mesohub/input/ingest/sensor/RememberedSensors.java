@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.sensor;
 
-import org.mesohub.format.table.mapping.ColumnTable;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,6 +18,7 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.format.table.mapping.ColumnIdentity;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.table.mapping.MappingLine;
 import org.mesohub.observation.Column;
 import org.mesohub.proto.v1.SensorInfo;

@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.sensor;
 
-import org.mesohub.format.table.mapping.ColumnTable;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.format.SensorRecord.Basis;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
@@ -173,9 +173,7 @@ record SenderFields(RememberedAnswers answers, SensorList list, Predicate<Column
     try {
       return name.length() <= NAME_CHARS_MAX
           && name.matches("(?!\\$)[^*?|\\p{Cntrl}]+")
-          && ColumnTable.parse("own x[] = " + name + "\nscale " + name + " : 1")
-              .written()
-              .stream()
+          && ColumnTable.parse("own x[] = " + name + "\nscale " + name + " : 1").written().stream()
               .allMatch(
                   line -> line.key().equals("columns") || line.columns().equals(List.of(name)));
     } catch (FormatException _) {
@@ -185,8 +183,7 @@ record SenderFields(RememberedAnswers answers, SensorList list, Predicate<Column
 
   /** What the meaning leaves open stays as it is. */
   private Description read(String name, String meaning) {
-    ColumnMapping before =
-        ColumnTable.parse(answers.lines(list.network(), List.of(name)));
+    ColumnMapping before = ColumnTable.parse(answers.lines(list.network(), List.of(name)));
     Column answered = before.values().values().stream().findFirst().orElse(null);
     boolean isOnlyFactor =
         answered == null && before.source().ignored().isEmpty() && meaning.matches("[*×].*");

@@ -115,10 +115,7 @@ final class StationCorrection {
   /** What a field means without any change. */
   static SensorRecord ofField(RecordedTable table, SensorRecord next) {
     BigDecimal scale =
-        table.answered().stream()
-            .findFirst()
-            .map(SensorRecord::scale)
-            .orElse(BigDecimal.ONE);
+        table.answered().stream().findFirst().map(SensorRecord::scale).orElse(BigDecimal.ONE);
     Column former = Objects.requireNonNull(next.former());
     return next.withMeaning(former.withInterval(0), scale)
         .withTableSeconds(former.intervalSeconds());

@@ -1,50 +1,38 @@
 package org.mesohub.input.ingest.session;
 
-import org.mesohub.proto.internal.v1.StoredSensors;
-import org.mesohub.format.table.mapping.ColumnOrigin;
-import org.mesohub.format.table.mapping.ColumnTable;
 import java.nio.charset.Charset;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
-import org.mesohub.api.settings.CuratedReading;
-import org.mesohub.api.settings.PlacedRecords;
 import org.mesohub.api.settings.RecordedTable;
 import org.mesohub.api.settings.RememberedAnswers;
-import org.mesohub.api.settings.SensorStore;
 import org.mesohub.format.Answers;
 import org.mesohub.format.ColumnWriters;
 import org.mesohub.format.FieldChanges;
-import org.mesohub.format.ReadSettings;
 import org.mesohub.format.Recall;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.format.SensorRecords;
 import org.mesohub.format.TableSensors;
-import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnOrigin;
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.table.mapping.GivenUnits;
 import org.mesohub.format.table.mapping.MappingLine;
-import org.mesohub.format.table.mapping.Target;
 import org.mesohub.input.ingest.buffer.PutCollector;
 import org.mesohub.input.ingest.commit.EarlierReading;
 import org.mesohub.input.ingest.station.FileNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.PutCode;
+import org.mesohub.proto.internal.v1.StoredSensors;
 import org.mesohub.proto.v1.RememberedAnswer;
 import org.mesohub.query.local.ApiErrors;
 
@@ -82,7 +70,8 @@ public final class PutAnswers {
   /** The put's view of the node's answers. */
   public Answers within(Answers all) {
     NetworkScope scope = options.scope();
-    return all.withLines(ColumnOrigin.REMEMBERED,
+    return all.withLines(
+            ColumnOrigin.REMEMBERED,
             (network, headings) -> store.permits(scope, network) ? lines(network, headings) : "")
         .withStored(
             (of, column) -> store.permits(scope, of.network()) && all.stored().test(of, column))
@@ -141,7 +130,8 @@ public final class PutAnswers {
       collector.note(PutCode.ANSWER_USED.of(answer.getId()));
     }
     String zone =
-        new RecordedTable(answer, StoredSensors.getDefaultInstance(), store.records().current(network))
+        new RecordedTable(
+                answer, StoredSensors.getDefaultInstance(), store.records().current(network))
             .zone(station())
             .map(id -> "\nzone : " + id)
             .orElse("");
@@ -155,7 +145,8 @@ public final class PutAnswers {
   private TableRecall recalled(SensorRecords.TableKey key, Answers all) {
     TableRecall recall = recalls.get(key);
     if (recall == null) {
-      recall = new TableRecall(key, store, all, station(), options.answering().review(), this::read);
+      recall =
+          new TableRecall(key, store, all, station(), options.answering().review(), this::read);
       if (recalls.size() < RECALLS_MAX) {
         recalls.put(key, recall);
       }
@@ -169,7 +160,8 @@ public final class PutAnswers {
       tables.put(new Table(recall.key.network(), recall.key.headings()), recall);
     }
     ColumnTable columns = recall.columns;
-    if (recall.answer != null && columns.entries().anyMatch(one -> one.origin() == ColumnOrigin.REMEMBERED)) {
+    if (recall.answer != null
+        && columns.entries().anyMatch(one -> one.origin() == ColumnOrigin.REMEMBERED)) {
       collector.note(PutCode.ANSWER_USED.of(recall.answer.getId()));
     }
     columns
@@ -227,11 +219,7 @@ public final class PutAnswers {
           && store.permits(NetworkScope.of(networks), recall.key.network())) {
         for (Notice notice :
             new PutRecording(
-                    store.records(),
-                    options,
-                    recall,
-                    table,
-                    collector.stationsOf(table.table()))
+                    store.records(), options, recall, table, collector.stationsOf(table.table()))
                 .run(outcome, collector.storesMeanings())) {
           findings = findings.with(notice);
         }
@@ -335,12 +323,7 @@ public final class PutAnswers {
     var replaced = new ArrayList<>(store.lines(table.network, table.headings).lines().toList());
     String id =
         store.add(
-            table.network,
-            table.headings,
-            String.join("\n", kept),
-            zones,
-            recall.confirmed,
-            putId);
+            table.network, table.headings, String.join("\n", kept), zones, recall.confirmed, putId);
     replaced.removeAll(store.lines(table.network, table.headings).lines().toList());
     if (!replaced.isEmpty()) {
       findings = findings.with(PutCode.ANSWER_REPLACED.of(id, String.join("' and '", replaced)));

@@ -1,8 +1,5 @@
 package org.mesohub.input.ingest.session;
 
-import org.mesohub.format.table.mapping.ColumnIdentity;
-import org.mesohub.observation.Column;
-import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -22,7 +19,10 @@ import org.mesohub.format.Recall;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.format.SensorRecord.Basis;
 import org.mesohub.format.TableSensors;
+import org.mesohub.format.table.mapping.ColumnIdentity;
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import org.mesohub.format.table.mapping.GivenUnits;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.PutCode;
 import org.mesohub.query.local.ApiErrors;
@@ -43,7 +43,8 @@ record PutRecording(
   /** Blocks. A failure is a warning, because the rows are stored. */
   List<Notice> run(PutOutcome outcome, boolean hasMeanings) {
     List<String> headings = table.table().headings();
-    Map<String, String> settings = recall.columns.lastingSettings(origin -> origin != ColumnOrigin.RECORD);
+    Map<String, String> settings =
+        recall.columns.lastingSettings(origin -> origin != ColumnOrigin.RECORD);
     Map<String, String> recalled = new TreeMap<>(recall.settings());
     recalled.keySet().removeIf(subject -> subject.startsWith("#") || settings.containsKey(subject));
     List<Notice> notices = used(recalled.values());

@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.session;
 
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -28,8 +28,8 @@ import org.mesohub.format.SensorRecord;
 import org.mesohub.format.SensorRecord.Basis;
 import org.mesohub.format.SensorRecords.TableKey;
 import org.mesohub.format.table.mapping.ColumnIdentity;
-import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.table.mapping.ColumnOrigin;
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
 import org.mesohub.proto.v1.RememberedAnswer;
@@ -289,7 +289,8 @@ final class TableRecall implements Recall {
         others.stream()
             .filter(other -> other.answer().getLinesCount() > 0)
             .flatMap(other ->
-                ColumnIdentity.spelledAlike(heading, key.headings(), other.answer().getHeadingsList())
+                ColumnIdentity.spelledAlike(
+                    heading, key.headings(), other.answer().getHeadingsList())
                     .map(theirs -> other.remembered().linesOf(theirs, reference))
                     .stream())
             .filter(lines -> !lines.isEmpty());
@@ -304,7 +305,8 @@ final class TableRecall implements Recall {
             recorded
                 .filter(one ->
                     one.heading().equalsIgnoreCase(heading)
-                        && one.unitCell().equals(ColumnIdentity.unitCell(one.heading(), key.headings()))
+                        && one.unitCell()
+                            .equals(ColumnIdentity.unitCell(one.heading(), key.headings()))
                         && !one.isName())
                 .map(one -> Target.lines(one, reference)))
         .distinct()

@@ -3,7 +3,6 @@ package org.mesohub.format.binary.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -19,6 +18,7 @@ import org.mesohub.format.FormatReaders;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.TextInput;
 import org.mesohub.format.read.ForwardingSink;
+import org.mesohub.format.table.mapping.ColumnOrigin;
 import org.mesohub.observation.ValueKind;
 import org.sqlite.SQLiteConfig;
 
@@ -145,7 +145,11 @@ class WeewxDatabaseReaderTest {
     assertThat(input.ask().questions()).hasSize(1);
     assertThat(input.accept().rows().get(0)).endsWith("ET[mm]=0.1");
     var inches =
-        input.answers().withLines(ColumnOrigin.ANSWER, (network, names) -> names.contains("time") ? "" : "ET[in] = ET");
+        input
+            .answers()
+            .withLines(
+                ColumnOrigin.ANSWER,
+                (network, names) -> names.contains("time") ? "" : "ET[in] = ET");
     assertThat(new TextInput(input.text(), input.hints(), inches).rows().get(0))
         .endsWith("ET[mm]=0.1");
     assertThat(input.mapping("columns : detected", "ET[in] = ET").read().warnings)

@@ -69,7 +69,9 @@ class ColumnTableTest {
   void aProposalKeepsAFactorThatWasGivenAlone() {
     for (ColumnOrigin origin : List.of(REMEMBERED, ANSWER)) {
       var table =
-          new ColumnTable(HEADINGS).write(origin, "scale İİİ : 0.2").write(ACCEPTED, "own x[] = İİİ");
+          new ColumnTable(HEADINGS)
+              .write(origin, "scale İİİ : 0.2")
+              .write(ACCEPTED, "own x[] = İİİ");
 
       assertThat(table.linesOf("$4", "Tips")).isEqualTo("own x[] = Tips\nscale Tips : 0.2");
     }

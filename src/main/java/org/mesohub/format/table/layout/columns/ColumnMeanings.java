@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.columns;
 
-import org.mesohub.format.table.mapping.SensorNumbers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,6 +20,7 @@ import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.table.heading.UnitScale;
 import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
 import org.mesohub.format.table.layout.columns.Meaning.Certainty;
+import org.mesohub.format.table.mapping.SensorNumbers;
 import org.mesohub.observation.Column;
 
 /** Decides what the value columns of a table or message mean. */

@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.mapped;
 
-import org.mesohub.format.table.mapping.ColumnTable;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +35,7 @@ import org.mesohub.format.table.layout.columns.StatedUnit;
 import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.table.mapping.Glob;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.format.table.mapping.Target.Style;

@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.mapped;
 
-import org.mesohub.format.table.mapping.SensorNumbers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.mesohub.format.table.Table;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;
+import org.mesohub.format.table.mapping.SensorNumbers;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.format.table.mapping.Target.Style;
 import org.mesohub.observation.Column;

@@ -1,42 +1,37 @@
 package org.mesohub.format.table.layout.mapped;
 
-import java.util.LinkedHashMap;
-import org.mesohub.format.table.heading.UnitNames;
-import org.mesohub.format.table.layout.columns.StationColumn;
-import org.mesohub.format.table.TableSettings;
-import org.mesohub.format.SourceHints;
-import org.mesohub.format.Recall;
-import org.mesohub.format.table.mapping.ColumnOrigin;
-import org.mesohub.format.table.mapping.ColumnTable;
-import org.mesohub.format.table.mapping.SensorNumbers;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Answers;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.Recall;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.format.SensorRecords.TableKey;
+import org.mesohub.format.SourceHints;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableContext;
+import org.mesohub.format.table.TableSettings;
 import org.mesohub.format.table.heading.KeyHeadings;
+import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.table.layout.columns.ColumnUses;
 import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.layout.columns.StatedUnit;
+import org.mesohub.format.table.layout.columns.StationColumn;
 import org.mesohub.format.table.layout.columns.UnitColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
+import org.mesohub.format.table.mapping.ColumnOrigin;
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.table.mapping.GivenUnits;
 import org.mesohub.format.table.mapping.MappingLine;
-import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
 
 /**
@@ -152,9 +147,12 @@ public final class MappingOverrides {
     return stated == null ? otherwise : References.findExact(table, stated.get(0));
   }
 
-  /** Adds the records whose columns the table has, each in the unit that the put or a cell gives. */
+  /**
+   * Adds the records whose columns the table has, each in the unit that the put or a cell gives.
+   */
   private void writeRecords(Recall recall) {
-    GivenUnits given = recall.sensors().isEmpty() ? GivenUnits.NONE : GivenUnits.of(columns.mapping());
+    GivenUnits given =
+        recall.sensors().isEmpty() ? GivenUnits.NONE : GivenUnits.of(columns.mapping());
     var uses = new ColumnUses(table);
     uses.allowJoinedNames();
     Map<String, SensorRecord> present = new LinkedHashMap<>();
@@ -174,7 +172,9 @@ public final class MappingOverrides {
         .settings()
         .forEach((subject, line) -> {
           if (subject.equals(GivenUnits.KEY)) {
-            columns.write(ColumnOrigin.RECORD, GivenUnits.of(ColumnTable.parse(line)).borneOutBy(recall.sensors()));
+            columns.write(
+                ColumnOrigin.RECORD,
+                GivenUnits.of(ColumnTable.parse(line)).borneOutBy(recall.sensors()));
           } else if (!subject.startsWith("#") && hasColumnsOf(line, present.keySet())) {
             columns.write(ColumnOrigin.RECORD, line);
           }
@@ -189,7 +189,9 @@ public final class MappingOverrides {
     }
     String unit = UnitNames.code(statedUnit(index, given), column.unit()).orElse("");
     boolean isOpen =
-        unit.isEmpty() && !given.ofTable().isEmpty() && !StatedUnit.of(table, index).confirms(column);
+        unit.isEmpty()
+            && !given.ofTable().isEmpty()
+            && !StatedUnit.of(table, index).confirms(column);
     return recorded.inUnit(isOpen ? given.unitOf(column) : unit);
   }
 
@@ -313,7 +315,8 @@ public final class MappingOverrides {
 
   /** Whether a column's target comes from an answer, and not from the sender's mapping. */
   public boolean isAnswered(int index) {
-    return targets.containsKey(index) && !columns.settles("$0" + (index + 1), ColumnOrigin.MAPPING::equals);
+    return targets.containsKey(index)
+        && !columns.settles("$0" + (index + 1), ColumnOrigin.MAPPING::equals);
   }
 
   /** What gives a column or name its use; null if detection does. */

@@ -1,7 +1,5 @@
 package org.mesohub.format.table.layout.mapped;
 
-import org.mesohub.format.table.mapping.ColumnTable;
-import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +15,8 @@ import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.layout.columns.ColumnMeanings;
 import org.mesohub.format.table.layout.columns.ColumnUses;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.ColumnOrigin;
+import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.ValueKind;
@@ -73,7 +73,8 @@ public final class ReadSensors {
             new TableSensors(
                 overrides.key,
                 sensors,
-                Map.copyOf(context.shown), List.copyOf(context.columns.records().values())));
+                Map.copyOf(context.shown),
+                List.copyOf(context.columns.records().values())));
   }
 
   private SensorRecord sensor(
@@ -88,10 +89,7 @@ public final class ReadSensors {
         scale(reference, index),
         seconds,
         basis,
-        basis.decides()
-            && column != null
-            && index >= 0
-            && isProvisional(reference, index, column),
+        basis.decides() && column != null && index >= 0 && isProvisional(reference, index, column),
         null);
   }
 

@@ -1,14 +1,13 @@
 package org.mesohub.format.table.layout.plain;
 
-import org.mesohub.format.table.mapping.ColumnTable;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.table.Table;
-import org.mesohub.format.table.layout.columns.ColumnUses;
 import org.mesohub.format.table.layout.columns.RowPeriod;
+import org.mesohub.format.table.mapping.ColumnTable;
 
 /** The questions and the mapping that are offered for a table without a heading. */
 final class HeadlessDraft {

@@ -1,19 +1,16 @@
 package org.mesohub.format.table.layout.plain;
 
-import java.util.stream.Collectors;
-import org.mesohub.format.table.mapping.Target;
-import org.mesohub.format.table.mapping.ColumnOrigin;
-import org.mesohub.observation.Column;
-import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
@@ -32,6 +29,9 @@ import org.mesohub.format.table.layout.columns.StationColumn;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.layout.mapped.References;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
+import org.mesohub.format.table.mapping.ColumnOrigin;
+import org.mesohub.format.table.mapping.Target;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.notice.PutCode;
 
 /**

@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.providers;
 
-import org.mesohub.format.table.mapping.SensorNumbers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -34,6 +33,7 @@ import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.mapped.FoundTable;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.layout.plain.MappingDraft;
+import org.mesohub.format.table.mapping.SensorNumbers;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.format.table.mapping.Target.Style;
 import org.mesohub.observation.Column;

@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.providers;
 
-import org.mesohub.format.table.mapping.SensorNumbers;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,6 +31,7 @@ import org.mesohub.format.table.layout.mapped.VariedField;
 import org.mesohub.format.table.layout.plain.PlainTables;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
+import org.mesohub.format.table.mapping.SensorNumbers;
 import org.mesohub.format.text.CsvFields;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;

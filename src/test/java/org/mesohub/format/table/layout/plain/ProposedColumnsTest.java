@@ -2,7 +2,6 @@ package org.mesohub.format.table.layout.plain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.mesohub.format.table.mapping.ColumnOrigin;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,6 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.format.Answers;
 import org.mesohub.format.Question;
 import org.mesohub.format.TextInput;
+import org.mesohub.format.table.mapping.ColumnOrigin;
 
 /** How meanings, answers and the sender's lines decide the columns of each kind of table. */
 class ProposedColumnsTest {
@@ -181,7 +181,8 @@ class ProposedColumnsTest {
   @Test
   void answers_are_looked_up_with_the_row_of_units() {
     Answers answers =
-        Answers.NONE.withLines(ColumnOrigin.ANSWER, 
+        Answers.NONE.withLines(
+            ColumnOrigin.ANSWER,
             (network, headings) -> headings.contains("AirT_Max [Deg C]") ? "ignore : Probe" : "");
     String other = LOGGER.text().replace("Deg C", "Deg F");
 
