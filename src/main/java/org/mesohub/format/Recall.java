@@ -30,6 +30,11 @@ public interface Recall {
     return Map.of();
   }
 
+  /** By the index of a column without a record, what people have said of it in other tables. */
+  default Map<Integer, List<SensorRecord>> elsewhere() {
+    return Map.of();
+  }
+
   /** By subject: lines of a mapping, and for a subject that begins with # what a file has shown. */
   default Map<String, String> settings() {
     return Map.of();

@@ -1,5 +1,7 @@
 package org.mesohub.format;
 
+import org.mesohub.observation.Sensitivity;
+import org.mesohub.observation.Indoor;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -74,6 +76,19 @@ public record SensorRecord(
     return column == null
         ? List.of()
         : List.of(new FieldMeaning(column, heading, unitCell, scale, basis == Basis.SET));
+  }
+
+  /** Whether a person has marked it as indoor or private, which only a curator may undo. */
+  public boolean isMarked() {
+    return untimed != null
+        && basis.compareTo(Basis.ANSWERED) >= 0
+        && (untimed.variable().startsWith(Sensitivity.PRIVATE_PREFIX)
+            || untimed.variable().startsWith(Indoor.PREFIX));
+  }
+
+  /** The variable of its column; empty if the values are not stored. */
+  public String variable() {
+    return untimed == null ? "" : untimed.variable();
   }
 
   public boolean isScaled() {

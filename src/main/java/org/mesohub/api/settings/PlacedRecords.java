@@ -1,5 +1,6 @@
 package org.mesohub.api.settings;
 
+import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -69,6 +70,31 @@ public final class PlacedRecords implements Recall {
     return changes;
   }
 
+  /** By the index of a column, the records that are or may be its own. */
+  public Map<Integer, List<SensorRecord>> byIndex() {
+    Map<Integer, List<SensorRecord>> all = new TreeMap<>(rivals);
+    for (SensorRecord sensor : sensors) {
+      String heading = sensor.heading();
+      int index =
+          ColumnIdentity.POSITION.matcher(heading).matches()
+              ? Integer.parseInt(heading.substring(1)) - 1
+              : IntStream.range(0, headings.size())
+                  .filter(i -> headings.get(i).equalsIgnoreCase(heading))
+                  .findFirst()
+                  .orElse(-1);
+      if (index >= 0 && !sensor.isName()) {
+        all.put(index, List.of(sensor));
+      }
+    }
+    return all;
+  }
+
+  /** Takes the record of a column back, because others may be its own too. */
+  public void dispute(int index, SensorRecord own, List<SensorRecord> others) {
+    sensors.remove(own);
+    rivals.put(index, Stream.concat(Stream.of(own), others.stream()).toList());
+  }
+
   private void place(SensorRecord sensor) {
     String heading = sensor.heading();
     boolean isPosition = ColumnIdentity.POSITION.matcher(heading).matches();
@@ -89,13 +115,25 @@ public final class PlacedRecords implements Recall {
         certain.map(List::of).orElse(ColumnIdentity.indexes(identity.name(), headings))) {
       // A column that stood beside it in the earlier file is another one.
       if (headings.get(index).equals(former) || !recorded.contains(headings.get(index))) {
-        at(index, sensor, former)
-            .ifPresent(one ->
-                (certain.isPresent() ? moved : rivals)
-                    .computeIfAbsent(index, any -> new ArrayList<>())
-                    .add(one));
+        Optional<SensorRecord> fitting = at(index, sensor, former);
+        if (fitting.isPresent() || mayStillHold(sensor, index)) {
+          (certain.isPresent() && fitting.isPresent() ? moved : rivals)
+              .computeIfAbsent(index, any -> new ArrayList<>())
+              .add(fitting.orElse(sensor.withHeading(reference(index))));
+        }
       }
     }
+  }
+
+  /**
+   * Whether to ask about an answer that cannot follow its column. A plain one ends with a unit of
+   * another quantity.
+   */
+  private boolean mayStillHold(SensorRecord sensor, int index) {
+    return sensor.basis().compareTo(SensorRecord.Basis.ANSWERED) >= 0
+        && (sensor.isScaled()
+            || sensor.isMarked()
+            || !ColumnIdentity.differInUnit(headings.get(index), ""));
   }
 
   /** Whether a heading still names its column, or no column has taken its place. */
@@ -107,13 +145,16 @@ public final class PlacedRecords implements Recall {
             <= Math.max(1, Collections.frequency(recorded, heading));
   }
 
-  /** A record for a column, in the unit of its heading; empty if that is of another quantity. */
+  /** A record for a column, in the unit of its heading; empty if that fits neither its quantity nor its factor. */
   private Optional<SensorRecord> at(int index, SensorRecord sensor, String former) {
     SensorRecord placed = sensor.withHeading(reference(index));
     Column column = sensor.untimed();
-    return column == null || !ColumnIdentity.differInUnit(former, headings.get(index))
+    return column == null
+            || !ColumnIdentity.differInUnit(former, headings.get(index))
+            || (column.unit().isEmpty() && sensor.isMarked())
         ? Optional.of(placed)
         : ColumnIdentity.statedUnit(headings.get(index), column.unit())
+            .filter(unit -> !sensor.isScaled())
             .map(unit -> placed.inUnit(unit).withBasis(sensor.basis(), sensor.isProvisional()));
   }
 

@@ -1,5 +1,6 @@
 package org.mesohub.api.settings;
 
+import org.mesohub.observation.Column;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -50,6 +51,8 @@ public record RecordedTable(
   static final String OWN_FACTOR = "#factor ";
 
   static final String ANY_SOURCE = "*";
+
+  private static final int PROBES_MAX = 32;
 
   /** A heading that has nothing of a mapping's syntax. */
   private static final Pattern NAMEABLE = Pattern.compile("[^*+|:=?\\p{Cntrl}]+");
@@ -235,6 +238,19 @@ public record RecordedTable(
         .flatMap(entry -> entry.getSensorsList().stream())
         .map(SensorCodec::read)
         .toList();
+  }
+
+  /**
+   * The columns by which to tell whether some stations have values of this table: the first that
+   * are recorded, settled ones before others, and those that curators have set.
+   */
+  public Stream<Column> probes(List<String> stations) {
+    return Stream.concat(
+            history(stations).stream()
+                .sorted(Comparator.comparing(one -> !one.basis().decides()))
+                .limit(PROBES_MAX),
+            made().stream().map(one -> one.change().sensor()))
+        .flatMap(one -> Stream.ofNullable(one.column()));
   }
 
   /** The readings of a heading that some stations' values may have been stored by. */

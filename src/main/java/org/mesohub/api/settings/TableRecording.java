@@ -189,6 +189,9 @@ public final class TableRecording {
     Column former = old.column();
     boolean isKept =
         isListed && old.basis().decides() && (former == null || put.isStored.test(former));
+    if (isKept && old.isMarked() && !read.isMarked()) {
+      return;
+    }
     if (isKept && !old.isProvisional() && !put.replaces) {
       if (!put.hasMeanings && Objects.equals(former, read.column())) {
         addOwnFactor(read.heading());

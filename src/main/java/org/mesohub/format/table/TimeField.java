@@ -103,7 +103,10 @@ public final class TimeField {
     this.table = table;
     this.context = table.context();
     this.indexes = indexes;
-    this.zone = new TableZone(context, givenZone, known.zone);
+    // The zone that a heading states goes before that of earlier files.
+    boolean isOutdated =
+        known.zone != null && context.columns.states("zone", ColumnOrigin::isEarlier);
+    this.zone = new TableZone(context, isOutdated ? null : givenZone, known.zone);
     String given = context.settings().timeFormat();
     boolean isRemembered = context.columns.states("timeformat", ColumnOrigin::isEarlier);
     String format =

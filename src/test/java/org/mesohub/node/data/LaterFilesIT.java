@@ -2,6 +2,7 @@ package org.mesohub.node.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,10 +150,10 @@ class LaterFilesIT extends CommandsOnNode {
   @Test
   void aNewStationTakesAUnitThatWasGivenForOneColumn() {
     IntFunction<String> cells = hour -> number(air(hour)) + ",70";
-    put("unit", "--zone UTC --column Temp=degF", day("time,Temp,RH (%)", 1, cells));
-    ok("put - --network unit --station Y --zone UTC --accept", day("time,Temp,RH (%)", 2, cells));
+    put("lone", "--zone UTC --column Temp=degF", day("time,Temp,RH (%)", 1, cells));
+    ok("put - --network lone --station Y --zone UTC --accept", day("time,Temp,RH (%)", 2, cells));
 
-    assertThat(values("--network unit --station Y --var air_temperature"))
+    assertThat(values("--network lone --station Y --var air_temperature"))
         .contains("2024-07-02T15:00 TMPF=29.0");
   }
 
@@ -198,6 +199,115 @@ class LaterFilesIT extends CommandsOnNode {
     ok(put + " --column Battery=ignore", day(heading + ",Battery", 3, cells));
     ok(put, day(heading + ",Battery", 4, cells));
     assertThat(values("--network added")).hasSize(13 * 24).noneMatch(one -> one.contains("12.6"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "gain1, soil_temperature[Cel]@-0.1, Temp (°C), soil_temperature[Cel]@-0.1",
+    "gain2, indoor, Temp [°C], indoor_",
+    "gain3, private, Temp - °C, private_"
+  })
+  void aRecordFollowsAHeadingThatGainsAUnit(
+      String network, String meaning, String later, String column) {
+    put(network, "--zone UTC --column Temp=" + meaning, day("time,Temp,rh", 1, hour -> "15,50"));
+    put(network, "", day("time," + later + ",rh", 2, hour -> "15,50"));
+    put(network, "", day("time," + later + ",rh", 3, hour -> "15,50"));
+
+    assertThat(values("--network " + network)).filteredOn(one -> one.contains(column)).hasSize(72);
+  }
+
+  @Test
+  void aCuratorsMarkFollowsAHeadingThatGainsAUnit() {
+    put("marked", "--zone UTC --units english", day("time,Temp,Wind Speed", 1, hour -> "70,6"));
+    ok("sensors set --network marked --station X Wind~Speed=private --apply");
+    for (int day = 2; day <= 3; day++) {
+      put("marked", "", day("time,Temp,Wind Speed (mph)", day, hour -> "70,6"));
+    }
+
+    assertThat(values("--network marked")).filteredOn(one -> one.contains("private_")).hasSize(72);
+  }
+
+  @Test
+  void aFactorIsAskedAboutWhenItsHeadingGainsAUnit() {
+    put("tipped", "--zone UTC --column tips=rain~mm*0.2", day("time,tips,rh", 1, hour -> "0,50"));
+
+    assertThat(heldBack("tipped", "--accept", day("time,tips (mm),rh", 2, hour -> "0,50")))
+        .contains("times 0.2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"private", "soil_temperature[Cel]"})
+  void anAnsweredHeadingIsAskedAboutInAnotherTable(String meaning) {
+    String network = "few" + meaning.length();
+    String answer = "--zone UTC --column temp_c=" + meaning;
+    put(network, answer, day("time,temp_c,rh,door,batt", 1, hour -> "15,50,1,12"));
+
+    assertThat(heldBack(network, "--zone UTC --accept", day("time,temp_c", 2, hour -> "15")))
+        .contains("like one of earlier files");
+    put(network, answer, day("time,temp_c", 2, hour -> "15"));
+    put(network, "", day("time,temp_c", 3, hour -> "15"));
+    assertThat(values("--network " + network)).noneMatch(one -> one.contains("air_temperature"));
+  }
+
+  @Test
+  void aPutRemovesNoMark() {
+    IntFunction<String> table = day -> day("time,temp_c,wind_speed_ms", day, hour -> "20,3");
+    put("kept", "--zone UTC --column wind_speed_ms=private", table.apply(1));
+    put("kept", "--column wind_speed_ms=wind_speed[m/s] --remember", table.apply(2));
+    put("kept", "", table.apply(3));
+
+    assertThat(values("--network kept")).contains("2024-07-03T00:00 private_wind_speed_ms[]=3");
+  }
+
+  /** A HOBO export whose probes show the last two digits of their serial numbers. */
+  private static String probes(int day, int... serials) {
+    return IntStream.of(serials)
+            .mapToObj(",\"Temp, °C (LGR S/N: 1, SEN S/N: %d)\""::formatted)
+            .collect(Collectors.joining("", "#,\"Date Time, GMT+00:00\"", "\n"))
+        + IntStream.of(serials)
+            .mapToObj(serial -> "," + serial % 100)
+            .collect(Collectors.joining("", "1,2024-07-%02d 12:00:00".formatted(day), "\n"));
+  }
+
+  @Test
+  void probesKeepTheirSensorsByTheirSerialNumbers() {
+    put("serials", "", probes(1, 211, 212));
+    put("serials", "", probes(2, 212, 211));
+    put("serials", "", probes(3, 212));
+
+    assertThat(values("--network serials"))
+        .hasSize(5)
+        .allMatch(one -> one.endsWith("[Cel]=11") || one.endsWith("[Cel]#1=12"));
+  }
+
+  @Test
+  void newProbesAreAskedAboutIfTheOldOnesHaveHadSeveralOrders() {
+    put(
+        "orders",
+        "--column $3=air_temperature[Cel] --column $4=soil_temperature[Cel]",
+        probes(1, 211, 212));
+    put("orders", "", probes(2, 212, 211));
+
+    assertThat(heldBack("orders", "", probes(3, 311, 312))).contains("which of them it is");
+  }
+
+  @Test
+  void aUnitAloneIsRememberedForTheNetwork() {
+    IntFunction<String> table = day -> day("time,Temp,Wind Speed", day, hour -> "70,6");
+    put("knots", "--zone UTC --units english", table.apply(1));
+    put("knots", "--column Wind~Speed=kt --remember", table.apply(2));
+    ok("put - --network knots --station Y --zone UTC", table.apply(3));
+
+    assertThat(values("--network knots --station Y")).contains("2024-07-03T00:00 SKNT=6");
+  }
+
+  @Test
+  void theZoneOfAHeadingGoesBeforeTheRememberedOne() {
+    put("zoned", "--zone -07:00", day("time,temp_c,rh,batt", 1, hour -> "20,50,12"));
+    put("zoned", "", day("time_utc,temp_c,rh,batt", 5, hour -> hour + ",50,12"));
+
+    assertThat(values("--network zoned --zone UTC"))
+        .contains("2024-07-05T15:00 air_temperature[Cel]=15");
   }
 
   @Test

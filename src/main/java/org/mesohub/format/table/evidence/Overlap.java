@@ -14,7 +14,7 @@ public final class Overlap {
   /** Each costs a query. */
   private static final int PROBES_MAX = 32;
 
-  private static final int DIFFERENCES_MIN = 3;
+  private static final int DIFFERENCES_MIN = 2;
 
   /** Evenly spread over the rows so far. */
   private final List<Sample> probes = new ArrayList<>();

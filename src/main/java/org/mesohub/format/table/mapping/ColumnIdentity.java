@@ -20,11 +20,12 @@ public record ColumnIdentity(String name, int rank, int count) {
   /** How a mapping names a column by its position. */
   public static final Pattern POSITION = Pattern.compile("\\$[1-9][0-9]{0,4}");
 
+  private static final Pattern PLACE_OF_UNIT = Pattern.compile("(?<=\\S) ?(?:\\(\\)|\\[]|, |- )$");
   private static final Pattern FIRST_WORD_END = Pattern.compile("[\\s\\h(\\[,]");
 
   /** The {@link #name} of a heading. */
   public static String name(String heading) {
-    return Heading.lastingPart(heading).toLowerCase(Locale.ROOT);
+    return PLACE_OF_UNIT.matcher(Heading.lastingPart(heading)).replaceFirst("").toLowerCase(Locale.ROOT);
   }
 
   /**
@@ -110,8 +111,14 @@ public record ColumnIdentity(String name, int rank, int count) {
     return IntStream.range(0, headings.size())
         .filter(index -> headings.get(index).toLowerCase(Locale.ROOT).startsWith(start))
         .filter(index -> name(headings.get(index)).equals(name))
+        .filter(index -> !isUnitCell(headings.get(index), headings))
         .boxed()
         .toList();
+  }
+
+  private static boolean isUnitCell(String entry, List<String> headings) {
+    int cut = entry.lastIndexOf(" [");
+    return cut > 0 && entry.endsWith("]") && headings.contains(entry.substring(0, cut));
   }
 
   /** Its index in another file; empty if that has more or fewer columns of its name. */

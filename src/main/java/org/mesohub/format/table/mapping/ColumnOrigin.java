@@ -6,7 +6,7 @@ public enum ColumnOrigin {
   RECORD,
   /** An answer that is remembered for exactly these headings. */
   REMEMBERED,
-  /** A record that a curator has set. */
+  /** A record that a curator has set, or one with a mark. */
   CURATOR,
   /** A proposal that the put accepts unseen. */
   ACCEPTED,

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.settings.RecordedTable;
 import org.mesohub.api.settings.SensorStore;
-import org.mesohub.api.settings.StationTables;
+import org.mesohub.api.settings.RunningTables;
 import org.mesohub.format.ColumnText;
 import org.mesohub.format.FieldChanges;
 import org.mesohub.format.SensorRecord;
@@ -69,7 +69,7 @@ record SensorList(
 
   List<Row> rows() {
     List<Row> rows = new ArrayList<>();
-    var tables = new StationTables(store, (key, column) -> stored.containsKey(column), any -> true);
+    var tables = new RunningTables(store, (key, column) -> stored.containsKey(column), any -> true);
     for (RecordedTable table : store.tables(network)) {
       if (station.isEmpty() || (table.mayHave(station) && !tables.isShadow(table, station))) {
         rows.addAll(table.isField() ? ofField(table) : ofTable(table));

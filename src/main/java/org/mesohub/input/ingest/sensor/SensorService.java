@@ -172,7 +172,9 @@ public final class SensorService implements Sensors {
     if (!curates) {
       throw needsCurate(
           "changing a record",
-          "use a token that has it, or for a field of senders name its variable and add --table senders");
+          request.getTable().isEmpty()
+              ? "use a token that has it, or for a field of senders name its variable and add --table senders"
+              : "use a token that has it");
     }
     return correct(list, principal, period, fields.asCorrection(request));
   }

@@ -17,7 +17,7 @@ import org.mesohub.api.PutOptions;
 import org.mesohub.api.Remembered;
 import org.mesohub.api.settings.RecordedTable;
 import org.mesohub.api.settings.RememberedAnswers;
-import org.mesohub.api.settings.StationTables;
+import org.mesohub.api.settings.RunningTables;
 import org.mesohub.format.Answers;
 import org.mesohub.format.ColumnText;
 import org.mesohub.format.FieldChanges;
@@ -44,7 +44,7 @@ public final class EarlierFiles implements SensorRecords {
   private static final int REMEMBERED_MAX = 1_000;
 
   private final SensorRecords records;
-  private final StationTables tables;
+  private final RunningTables tables;
   private final PutOptions options;
 
   /** The last table that a reader has begun. */
@@ -62,7 +62,7 @@ public final class EarlierFiles implements SensorRecords {
   public EarlierFiles(RememberedAnswers store, Answers answers, PutOptions options) {
     this.records = answers.records();
     this.tables =
-        new StationTables(
+        new RunningTables(
             store.records(),
             (station, column) -> answers.isStored(station.network(), station.station(), column),
             network -> store.permits(options.scope(), network));
@@ -114,15 +114,15 @@ public final class EarlierFiles implements SensorRecords {
       // The headings are unknown until a profile has read them.
       found =
           tables.stations(
-              table -> offered.contains(StationTables.profile(table)),
+              table -> offered.contains(RunningTables.profile(table)),
               options.hints().settings().station());
     } else if (key != null && key.stations().size() == 1) {
       String id = key.stations().getFirst();
-      Predicate<RecordedTable> like = StationTables.like(key.headings());
+      Predicate<RecordedTable> like = RunningTables.like(key.headings());
       if (!id.isEmpty()) {
         found = tables.stations(like, id);
       } else if (refusal != null && asksForStation(refusal)) {
-        found = tables.stations(like.and(table -> !StationTables.namesStations(table)), id);
+        found = tables.stations(like.and(table -> !RunningTables.namesStations(table)), id);
       }
     }
     return found.limit(STATIONS_MAX).toList();
@@ -156,7 +156,7 @@ public final class EarlierFiles implements SensorRecords {
     ColumnMapping.Settings mapped = ColumnMapping.parse(options.hints().mapping()).settings();
     ZoneId zone = options.hints().zone() == null ? mapped.zone() : options.hints().zone();
     String timeFormat = options.hints().settings().timeFormat();
-    String profile = StationTables.profile(table);
+    String profile = RunningTables.profile(table);
     return Stream.of(
             option(
                 "format",
@@ -209,7 +209,7 @@ public final class EarlierFiles implements SensorRecords {
     if (!table.hasHeadings(key.headings())) {
       recorded.removeIf(one -> ColumnIdentity.POSITION.matcher(one.heading()).matches());
     }
-    boolean isOtherFormat = !StationTables.profile(table).equals(key.profile());
+    boolean isOtherFormat = !RunningTables.profile(table).equals(key.profile());
     List<Remembered> found = new ArrayList<>();
     for (SensorRecord now : read.sensors()) {
       Stream<SensorRecord> records =

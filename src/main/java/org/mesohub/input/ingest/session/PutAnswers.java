@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.session;
 
+import org.mesohub.format.table.mapping.Target;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -311,6 +312,8 @@ public final class PutAnswers {
       boolean isZone = line.key().equals("zone") && isZoneComplete;
       if (line.isReusable()) {
         kept.add(line.text());
+      } else if (GivenUnits.isLine(line) && !line.columns().isEmpty()) {
+        kept.addAll(readingOf(line.columns().getFirst(), recall));
       } else if (isZone && !station.isEmpty()) {
         zones = Map.of(station, line.value());
       } else if (!isZone && !GivenUnits.isLine(line) && !line.key().equals("encoding")) {
@@ -335,6 +338,17 @@ public final class PutAnswers {
                     id,
                     table.network,
                     zones.isEmpty() ? "" : "; the zone only with --station " + station)));
+  }
+
+  /** The lines for a column of which the put gave only the unit. */
+  private List<String> readingOf(String reference, TableRecall recall) {
+    return collector.sensors().stream()
+        .filter(read -> read.table().equals(recall.key))
+        .limit(1)
+        .flatMap(read -> read.sensors().stream())
+        .filter(one -> one.heading().equalsIgnoreCase(reference) && one.basis().decides())
+        .map(one -> Target.lines(one, reference))
+        .toList();
   }
 
   /** What the put says, and what an earlier one has accepted, so that this one had no proposal. */

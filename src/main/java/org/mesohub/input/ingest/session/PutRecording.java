@@ -133,20 +133,16 @@ record PutRecording(
                 .anyMatch(read ->
                     recall.sensors().stream()
                         .anyMatch(old ->
-                            old.hasHeadingOf(read) && !variable(old).equals(variable(read)))));
+                            old.hasHeadingOf(read) && !old.variable().equals(read.variable()))));
   }
 
-  private static String variable(SensorRecord sensor) {
-    return Optional.ofNullable(sensor.untimed()).map(Column::variable).orElse("");
-  }
-
-  /** A put never replaces what a curator has said. */
+  /** A put never replaces what a curator has said, nor a mark. */
   private List<Notice> overruled(List<SensorRecord> read) {
     return read.stream()
         .flatMap(one ->
             recall.sensors().stream()
                 .filter(set ->
-                    set.basis() == Basis.SET && set.hasHeadingOf(one) && !set.agreesWith(one))
+                    (set.basis() == Basis.SET || set.isMarked()) && set.hasHeadingOf(one) && !set.agreesWith(one))
                 .map(set ->
                     PutCode.CORRECTION_STAYS.of(
                         one.heading(), ColumnText.everyday(one), ColumnText.everyday(set))))

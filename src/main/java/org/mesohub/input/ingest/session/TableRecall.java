@@ -45,9 +45,6 @@ final class TableRecall implements Recall {
 
   private static final int DAY_SECONDS = 86_400;
 
-  /** Of so many recorded columns, a station that has any values of a table has one. */
-  private static final int PROBES_MAX = 8;
-
   final TableKey key;
 
   /** By their present ids. */
@@ -80,6 +77,7 @@ final class TableRecall implements Recall {
   private final List<SensorRecord> taken = new ArrayList<>();
   private final Map<String, String> settings = new TreeMap<>();
   private final PlacedRecords placed;
+  private final Map<Integer, List<SensorRecord>> elsewhere = new TreeMap<>();
 
   /** What other stations have settled, and is only proposed. */
   private final List<SensorRecord> proposed = new ArrayList<>();
@@ -113,7 +111,7 @@ final class TableRecall implements Recall {
         key.stations().stream().map(records.current(key.network())).distinct().toList();
     this.stations = table == null ? named : table.stationsOf(named);
     boolean lists = table != null && table.lists(stations);
-    this.isListed = table != null && lists && hasValues(table, stations, this::isStored);
+    this.isListed = table != null && lists && table.probes(stations).anyMatch(this::isStored);
     this.isFresh = lists && !isListed;
     if (table != null) {
       take(table);
@@ -144,6 +142,40 @@ final class TableRecall implements Recall {
                 answer == null ? Stream.empty() : key.headings().stream())
             .map(name -> name.toLowerCase(Locale.ROOT))
             .collect(Collectors.toSet());
+    if (table == null || !isListed || !table.hasHeadings(key.headings())) {
+      others.stream().filter(other -> other.lists(stations)).forEach(this::compare);
+    }
+  }
+
+  /** Finds the new headings that a person has explained in another table of the station. */
+  private void compare(RecordedTable other) {
+    List<String> theirs = other.answer().getHeadingsList();
+    if (ColumnIdentity.POSITION.matcher(theirs.getFirst()).matches()
+        || other.probes(stations).noneMatch(this::isStored)) {
+      return;
+    }
+    Map<Integer, List<SensorRecord>> own = placed.byIndex();
+    new PlacedRecords(curated(other), theirs, key.headings(), this::isStored)
+        .byIndex()
+        .forEach((index, records) -> {
+          List<SensorRecord> said =
+              records.stream()
+                  .filter(one -> one.basis().compareTo(Basis.ANSWERED) >= 0 && one.untimed() != null)
+                  .filter(one -> isNew(one.heading()))
+                  .toList();
+          SensorRecord record = own.containsKey(index) ? own.get(index).getFirst() : null;
+          if (record == null) {
+            elsewhere.computeIfAbsent(index, any -> new ArrayList<>()).addAll(said);
+          } else if (said.stream().anyMatch(one -> !one.variable().equals(record.variable()))
+              && !placed.rivals().containsKey(index)) {
+            placed.dispute(index, record, said);
+          }
+        });
+  }
+
+  private CuratedReading curated(RecordedTable other) {
+    return new CuratedReading(
+        key, other, other.sensors(stations), new FieldChanges(List.of(), other.current()));
   }
 
   /** Whether one of the stations has values in a column. */
@@ -153,18 +185,6 @@ final class TableRecall implements Recall {
 
   private boolean isInNetwork(Column column) {
     return answers.isStored(key.network(), column);
-  }
-
-  /** Whether a column that is recorded for some stations, or set by a curator, is stored. */
-  private static boolean hasValues(
-      RecordedTable table, List<String> stations, Predicate<Column> isStored) {
-    return Stream.concat(
-            table.history(stations).stream()
-                .sorted(Comparator.comparing(one -> !one.basis().decides()))
-                .limit(PROBES_MAX),
-            table.made().stream().map(one -> one.change().sensor()))
-        .map(SensorRecord::column)
-        .anyMatch(column -> column != null && isStored.test(column));
   }
 
   private void take(RecordedTable table) {
@@ -190,9 +210,9 @@ final class TableRecall implements Recall {
     }
     boolean isNew = !isStored(Answers.ANY_COLUMN);
     // A table lists only so many stations, and the others follow it by their stored columns.
-    if (!table.isFull() || !hasValues(table, List.of(), this::isStored)) {
+    if (!table.isFull() || !table.probes(List.of()).anyMatch(this::isStored)) {
       settings.keySet().removeIf(subject -> subject.equals("zone") || subject.startsWith("#"));
-      if (!settings.isEmpty() && !(isNew && hasValues(table, List.of(), this::isInNetwork))) {
+      if (!settings.isEmpty() && !(isNew && table.probes(List.of()).anyMatch(this::isInNetwork))) {
         settings.clear();
       }
     }
@@ -246,6 +266,11 @@ final class TableRecall implements Recall {
   @Override
   public Map<Integer, List<SensorRecord>> rivals() {
     return placed.rivals();
+  }
+
+  @Override
+  public Map<Integer, List<SensorRecord>> elsewhere() {
+    return elsewhere;
   }
 
   @Override
@@ -315,9 +340,7 @@ final class TableRecall implements Recall {
 
   /** What a person has said about the headings of another table of the station. */
   private Stream<SensorRecord> settled(RecordedTable other) {
-    return new CuratedReading(
-            key, other, other.sensors(stations), new FieldChanges(List.of(), other.current()))
-        .sensors().stream()
+    return curated(other).sensors().stream()
             .filter(one ->
                 one.basis().compareTo(Basis.ASSUMED) >= 0
                     && one.untimed() != null

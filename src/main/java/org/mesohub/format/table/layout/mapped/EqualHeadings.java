@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.mapped;
 
+import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,8 +35,9 @@ public record EqualHeadings(Table table, ColumnUses uses, MappingOverrides corre
         continue;
       }
       List<SensorRecord> records = rivals.get(index);
-      if (records != null) {
-        questions.add(which(index, records));
+      List<SensorRecord> others = otherVariables(index, column);
+      if (records != null || !others.isEmpty()) {
+        questions.add(which(index, records == null ? others : records));
       } else if (column != null
           && table.indexesOf(table.name(index)).size() > 1
           && UnknownColumns.isMeasurement(column)
@@ -48,6 +50,18 @@ public record EqualHeadings(Table table, ColumnUses uses, MappingOverrides corre
     }
     alike.values().stream().filter(this::areOpen).map(this::whetherSensors).forEach(questions::add);
     return questions;
+  }
+
+  /** The records of other tables that a column's reading would pass over in silence. */
+  private List<SensorRecord> otherVariables(int index, @Nullable Column read) {
+    return table.context().recall().elsewhere().getOrDefault(index, List.of()).stream()
+        .filter(one ->
+            read != null
+                && !one.variable().equals(read.variable())
+                && (one.isMarked()
+                    || (UnknownColumns.isMeasurement(read)
+                        && !corrections.proposals.asksAbout(uses.reference(index)))))
+        .toList();
   }
 
   private Question which(int index, List<SensorRecord> records) {
@@ -64,8 +78,8 @@ public record EqualHeadings(Table table, ColumnUses uses, MappingOverrides corre
     }
     return Question.ofColumn(
         reference,
-        "column $%d, '%s', is like one of earlier files, but nothing shows which of them it is"
-            .formatted(index + 1, table.name(index)),
+        "column $%d, '%s', is like one of earlier files (%s), but nothing shows which of them it is"
+            .formatted(index + 1, table.name(index), records.stream().map(ColumnText::everyday).distinct().collect(Collectors.joining("; "))),
         "",
         List.copyOf(choices.values()));
   }

@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.mapped;
 
+import org.mesohub.format.table.mapping.ColumnIdentity;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,9 +118,13 @@ public final class ReadSensors {
               && !overrides.proposals.asksAbout(reference);
       return isScaled ? Basis.ANSWERED : Basis.OPEN;
     }
+    // A profile numbers equal probes in their order, which a later file may change.
+    boolean isNumbered =
+        !ColumnIdentity.isPositional(reference)
+            && ColumnIdentity.needsRank(reference, overrides.key.headings());
     return index < 0
             || column.kind() == ValueKind.TEXT
-            || !overrides.key.profile().isEmpty()
+            || (!overrides.key.profile().isEmpty() && !isNumbered)
             || found.defined.contains(index)
         ? Basis.DEFINED
         : overrides.givenUnit(index).isEmpty() ? Basis.DETECTED : Basis.ANSWERED;

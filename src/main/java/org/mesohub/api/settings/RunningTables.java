@@ -20,11 +20,8 @@ import org.mesohub.observation.StationKey;
  * @param isStored whether a station has values in a column
  * @param permitted the networks that may be consulted
  */
-public record StationTables(
+public record RunningTables(
     SensorStore records, BiPredicate<StationKey, Column> isStored, Predicate<String> permitted) {
-  /** Of so many recorded columns, a station that has any values of a table has one. */
-  private static final int PROBES_MAX = 32;
-
   /** The tables with most of some headings, whichever profile has read them. */
   public static Predicate<RecordedTable> like(List<String> headings) {
     return table -> table.share(headings) > 0.5;
@@ -69,7 +66,7 @@ public record StationTables(
   public Optional<String> profile(String network, String station, Set<String> offered) {
     List<String> used =
         running(network, station, table -> offered.contains(profile(table))).stream()
-            .map(StationTables::profile)
+            .map(RunningTables::profile)
             .distinct()
             .toList();
     return used.size() == 1 ? Optional.of(used.getFirst()) : Optional.empty();
@@ -111,11 +108,8 @@ public record StationTables(
   }
 
   private Stream<Column> storedColumns(RecordedTable table, String station) {
-    return Stream.concat(
-            table.history(List.of(station)).stream().limit(PROBES_MAX),
-            table.made().stream().map(made -> made.change().sensor()))
-        .map(SensorRecord::column)
-        .filter(Objects::nonNull)
+    return table
+        .probes(List.of(station))
         .filter(column -> isStored.test(new StationKey(records.network(table), station), column));
   }
 }
