@@ -89,6 +89,11 @@ public record Question(
     return notice.text();
   }
 
+  /** The refusal of an input that raises only this question. */
+  public FormatException refusal(String consequence) {
+    return FormatException.asking(reason() + "; " + consequence, this);
+  }
+
   public Question withProposal(String value) {
     return new Question(option, notice, choices, column, value, headings);
   }

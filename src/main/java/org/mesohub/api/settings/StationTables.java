@@ -55,7 +55,11 @@ public record StationTables(
         .distinct();
   }
 
-  /** The table by which a station's earlier files with such headings were read. */
+  /**
+   * The table by which a station's earlier files with such headings were read.
+   *
+   * @param station empty if only the rows will show it, as in the records
+   */
   public Optional<RecordedTable> earlier(TableKey key, String station) {
     List<RecordedTable> running = running(key.network(), station, like(key.headings()));
     String continued = records.continued(key).map(RecordedTable::id).orElse("");
@@ -67,6 +71,9 @@ public record StationTables(
 
   /** Which of some profiles has read a station's files; empty if none has, or several. */
   public Optional<String> profile(String network, String station, Set<String> offered) {
+    if (station.isEmpty()) {
+      return Optional.empty();
+    }
     List<String> used =
         running(network, station, table -> offered.contains(profile(table))).stream()
             .map(StationTables::profile)
@@ -82,7 +89,7 @@ public record StationTables(
 
   private List<RecordedTable> running(
       String network, String station, Predicate<RecordedTable> wanted) {
-    if (station.isEmpty() || !permitted.test(network)) {
+    if (!permitted.test(network)) {
       return List.of();
     }
     String id = records.current(network).apply(station);

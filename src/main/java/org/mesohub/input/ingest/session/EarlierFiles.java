@@ -30,6 +30,7 @@ import org.mesohub.format.SensorRecords;
 import org.mesohub.format.TableSensors;
 import org.mesohub.format.table.mapping.ColumnIdentity;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.input.ingest.buffer.PutCollector;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
@@ -133,16 +134,26 @@ public final class EarlierFiles implements SensorRecords {
   }
 
   /** Compares the tables of the put with their records; the changes come first. */
-  List<Remembered> compare(List<TableSensors> read) {
-    return Stream.concat(Stream.ofNullable(format), read.stream().flatMap(this::compare))
+  List<Remembered> compare(PutCollector read) {
+    return Stream.concat(
+            Stream.ofNullable(format),
+            read.sensors().stream().flatMap(one -> compare(one, read.stationsOf(one.table()))))
         .distinct()
         .sorted(Comparator.comparing(one -> !one.isChanged()))
         .limit(REMEMBERED_MAX)
         .toList();
   }
 
-  private Stream<Remembered> compare(TableSensors read) {
-    for (String station : read.table().stations()) {
+  /**
+   * @param ofRows the stations of the table's rows, which its plan may not have known
+   */
+  private Stream<Remembered> compare(TableSensors read, Set<String> ofRows) {
+    List<String> stations =
+        Stream.concat(read.table().stations().stream(), ofRows.stream().sorted())
+            .distinct()
+            .limit(STATIONS_MAX)
+            .toList();
+    for (String station : stations) {
       RecordedTable table = tables.earlier(read.table(), station).orElse(null);
       if (table != null) {
         String id = table.current().apply(station);

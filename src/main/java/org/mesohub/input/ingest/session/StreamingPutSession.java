@@ -500,14 +500,13 @@ public final class StreamingPutSession implements PutSession {
     if (earlierFiles == null || preview == null || !(isPreview() || confirms)) {
       return;
     }
-    List<Remembered> remembered = earlierFiles.compare(collector.sensors());
+    List<Remembered> remembered = earlierFiles.compare(collector);
     preview.earlier(isPreview() ? earlierFiles.stations(refusal) : List.of(), remembered);
     if (confirms && remembered.stream().anyMatch(Remembered::isChanged)) {
       parse(() -> {
         String reason = "this file would be read differently from the station's earlier files";
-        throw FormatException.asking(
-            reason + "; nothing was stored: correct the answers, or confirm the changes",
-            new Question(Question.CHANGES, reason, List.of()));
+        throw new Question(Question.CHANGES, reason, List.of())
+            .refusal("nothing was stored: correct the answers, or confirm the changes");
       });
     }
   }
