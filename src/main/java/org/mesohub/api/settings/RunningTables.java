@@ -52,7 +52,11 @@ public record RunningTables(
         .distinct();
   }
 
-  /** The table by which a station's earlier files with such headings were read. */
+  /**
+   * The table by which a station's earlier files with such headings were read.
+   *
+   * @param station empty if only the rows will show it, as in the records
+   */
   public Optional<RecordedTable> earlier(TableKey key, String station) {
     List<RecordedTable> running = running(key.network(), station, like(key.headings()));
     String continued = records.continued(key).map(RecordedTable::id).orElse("");
@@ -64,6 +68,9 @@ public record RunningTables(
 
   /** Which of some profiles has read a station's files; empty if none has, or several. */
   public Optional<String> profile(String network, String station, Set<String> offered) {
+    if (station.isEmpty()) {
+      return Optional.empty();
+    }
     List<String> used =
         running(network, station, table -> offered.contains(profile(table))).stream()
             .map(RunningTables::profile)
@@ -79,7 +86,7 @@ public record RunningTables(
 
   private List<RecordedTable> running(
       String network, String station, Predicate<RecordedTable> wanted) {
-    if (station.isEmpty() || !permitted.test(network)) {
+    if (!permitted.test(network)) {
       return List.of();
     }
     String id = records.current(network).apply(station);
