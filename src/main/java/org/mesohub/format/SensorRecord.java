@@ -1,7 +1,5 @@
 package org.mesohub.format;
 
-import org.mesohub.observation.Sensitivity;
-import org.mesohub.observation.Indoor;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +7,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.FieldMeaning;
+import org.mesohub.observation.Indoor;
+import org.mesohub.observation.Sensitivity;
 import org.mesohub.observation.Units;
 
 /**

@@ -1,6 +1,5 @@
 package org.mesohub.api.settings;
 
-import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.mesohub.format.FieldChanges;
 import org.mesohub.format.Recall;
@@ -145,7 +145,10 @@ public final class PlacedRecords implements Recall {
             <= Math.max(1, Collections.frequency(recorded, heading));
   }
 
-  /** A record for a column, in the unit of its heading; empty if that fits neither its quantity nor its factor. */
+  /**
+   * A record for a column, in the unit of its heading; empty if that fits neither its quantity nor
+   * its factor.
+   */
   private Optional<SensorRecord> at(int index, SensorRecord sensor, String former) {
     SensorRecord placed = sensor.withHeading(reference(index));
     Column column = sensor.untimed();

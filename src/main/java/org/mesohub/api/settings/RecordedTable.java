@@ -1,6 +1,5 @@
 package org.mesohub.api.settings;
 
-import org.mesohub.observation.Column;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -28,6 +27,7 @@ import org.mesohub.format.table.mapping.ColumnIdentity;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnOrigin;
 import org.mesohub.format.table.mapping.ColumnTable;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.StoredSensors;

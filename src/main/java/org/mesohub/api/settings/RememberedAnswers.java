@@ -201,7 +201,8 @@ public final class RememberedAnswers {
             .filter(derived)
             .forEach(entry::removeSettings);
         entry.getSensorsBuilderList().stream()
-            .filter(one -> derived.test(one.getHeading()) && !SensorCodec.read(one.build()).isMarked())
+            .filter(
+                one -> derived.test(one.getHeading()) && !SensorCodec.read(one.build()).isMarked())
             .forEach(one -> one.setBasis(StoredSensors.Sensor.Basis.OPEN));
       }
     }

@@ -1,14 +1,12 @@
 package org.mesohub.api.settings;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.format.SensorRecord;
 import org.mesohub.format.SensorRecords.TableKey;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;

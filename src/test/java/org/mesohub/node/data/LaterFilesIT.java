@@ -2,7 +2,6 @@ package org.mesohub.node.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A station's later files keep the meanings of their columns, or are held back with a question. */
@@ -95,6 +95,25 @@ class LaterFilesIT extends CommandsOnNode {
     assertThat(heldBack("bare", "", wind.replace("07-02", "07-03"))).contains("has no heading");
     assertThat(values("--network bare --var air_temperature"))
         .contains("2024-07-02T15:00 air_temperature[Cel]=29.1");
+  }
+
+  @Test
+  void aCorrectedColumnOfAProfileFollowsTheIntervalOfEachFile() {
+    String export =
+        """
+        \t\tTemp\tHi\tLow\tOut\t
+        Date\tTime\tOut\tTemp\tTemp\tHum\tRain
+        %1$d/14/2024\t10:00\t36.9\t37.0\t36.1\t80\t0.2
+        %1$d/14/2024\t10:%2$d\t37.4\t37.5\t36.8\t78\t0.4
+        """;
+    put("archive", "--zone UTC --format weatherlink-us", export.formatted(1, 30));
+    ok("sensors set --network archive --station X Rain=mm --apply");
+    put("archive", "", export.formatted(2, 10));
+
+    assertThat(values("--network archive"))
+        .contains(
+            "2024-01-14T10:30 lwe_thickness_of_precipitation_amount[mm]/1800s=0.4",
+            "2024-02-14T10:10 lwe_thickness_of_precipitation_amount[mm]/600s=0.4");
   }
 
   @Test

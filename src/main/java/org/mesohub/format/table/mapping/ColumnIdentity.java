@@ -25,7 +25,10 @@ public record ColumnIdentity(String name, int rank, int count) {
 
   /** The {@link #name} of a heading. */
   public static String name(String heading) {
-    return PLACE_OF_UNIT.matcher(Heading.lastingPart(heading)).replaceFirst("").toLowerCase(Locale.ROOT);
+    return PLACE_OF_UNIT
+        .matcher(Heading.lastingPart(heading))
+        .replaceFirst("")
+        .toLowerCase(Locale.ROOT);
   }
 
   /**

@@ -95,7 +95,9 @@ public final class ColumnTable {
   /** Adds a record, for the column or name that a reference stands for. */
   public void write(SensorRecord record, String reference) {
     ColumnOrigin origin =
-        record.basis() == SensorRecord.Basis.SET || record.isMarked() ? ColumnOrigin.CURATOR : ColumnOrigin.RECORD;
+        record.basis() == SensorRecord.Basis.SET || record.isMarked()
+            ? ColumnOrigin.CURATOR
+            : ColumnOrigin.RECORD;
     add(origin, parse(Target.lines(record, reference)), record);
   }
 

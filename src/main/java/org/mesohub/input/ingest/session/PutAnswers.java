@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.session;
 
-import org.mesohub.format.table.mapping.Target;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,6 +26,7 @@ import org.mesohub.format.table.mapping.ColumnOrigin;
 import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.table.mapping.GivenUnits;
 import org.mesohub.format.table.mapping.MappingLine;
+import org.mesohub.format.table.mapping.Target;
 import org.mesohub.input.ingest.buffer.PutCollector;
 import org.mesohub.input.ingest.commit.EarlierReading;
 import org.mesohub.input.ingest.station.FileNames;

@@ -22,7 +22,6 @@ import org.mesohub.format.TableSensors;
 import org.mesohub.format.table.mapping.ColumnIdentity;
 import org.mesohub.format.table.mapping.ColumnOrigin;
 import org.mesohub.format.table.mapping.GivenUnits;
-import org.mesohub.observation.Column;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.PutCode;
 import org.mesohub.query.local.ApiErrors;
@@ -142,7 +141,9 @@ record PutRecording(
         .flatMap(one ->
             recall.sensors().stream()
                 .filter(set ->
-                    (set.basis() == Basis.SET || set.isMarked()) && set.hasHeadingOf(one) && !set.agreesWith(one))
+                    (set.basis() == Basis.SET || set.isMarked())
+                        && set.hasHeadingOf(one)
+                        && !set.agreesWith(one))
                 .map(set ->
                     PutCode.CORRECTION_STAYS.of(
                         one.heading(), ColumnText.everyday(one), ColumnText.everyday(set))))

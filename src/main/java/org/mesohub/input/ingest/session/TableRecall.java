@@ -1,7 +1,6 @@
 package org.mesohub.input.ingest.session;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -11,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -160,7 +158,8 @@ final class TableRecall implements Recall {
         .forEach((index, records) -> {
           List<SensorRecord> said =
               records.stream()
-                  .filter(one -> one.basis().compareTo(Basis.ANSWERED) >= 0 && one.untimed() != null)
+                  .filter(
+                      one -> one.basis().compareTo(Basis.ANSWERED) >= 0 && one.untimed() != null)
                   .filter(one -> isNew(one.heading()))
                   .toList();
           SensorRecord record = own.containsKey(index) ? own.get(index).getFirst() : null;
@@ -341,9 +340,9 @@ final class TableRecall implements Recall {
   /** What a person has said about the headings of another table of the station. */
   private Stream<SensorRecord> settled(RecordedTable other) {
     return curated(other).sensors().stream()
-            .filter(one ->
-                one.basis().compareTo(Basis.ASSUMED) >= 0
-                    && one.untimed() != null
-                    && !ColumnIdentity.isPositional(one.heading()));
+        .filter(one ->
+            one.basis().compareTo(Basis.ASSUMED) >= 0
+                && one.untimed() != null
+                && !ColumnIdentity.isPositional(one.heading()));
   }
 }

@@ -1,12 +1,12 @@
 package org.mesohub.format.table.layout.mapped;
 
-import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ColumnText;
 import org.mesohub.format.Question;
 import org.mesohub.format.SensorRecord;
@@ -79,7 +79,13 @@ public record EqualHeadings(Table table, ColumnUses uses, MappingOverrides corre
     return Question.ofColumn(
         reference,
         "column $%d, '%s', is like one of earlier files (%s), but nothing shows which of them it is"
-            .formatted(index + 1, table.name(index), records.stream().map(ColumnText::everyday).distinct().collect(Collectors.joining("; "))),
+            .formatted(
+                index + 1,
+                table.name(index),
+                records.stream()
+                    .map(ColumnText::everyday)
+                    .distinct()
+                    .collect(Collectors.joining("; "))),
         "",
         List.copyOf(choices.values()));
   }

@@ -56,6 +56,9 @@ public final class MappedPlanner {
   /** Without a layout, the constants are the first columns of a batch. */
   private List<FieldReader> leading = List.of();
 
+  /** The interval of the rows; 0 for none. */
+  private int seconds;
+
   private MappedPlanner(
       String profile, ColumnMapping mapping, FoundTable found, @Nullable TableLayout layout) {
     this.profile = profile;
@@ -94,12 +97,24 @@ public final class MappedPlanner {
             ? new MappedHeader(mapping, true).titles(found.table).getOrDefault("station", "")
             : "";
     found.corrections = new MappingOverrides(found.table, given, profile, titled);
-    TableSection section = new MappedPlanner(profile, mapping, found, null).open();
+    var planner = new MappedPlanner(profile, mapping, found, null);
+    TableSection section = planner.open();
     if (!mapping.isStationList()) {
       requireDistinct(found, found.corrections, mapping);
-      ReadSensors.report(found, found.corrections, found.report.uses, mapping, index -> 0);
+      ReadSensors.report(
+          found, found.corrections, found.report.uses, mapping, planner::tableSeconds);
     }
     return section;
+  }
+
+  /** The interval that a profile's column takes from its table, and so from each file anew. */
+  private int tableSeconds(int index) {
+    Column stated = found.corrections == null ? null : found.corrections.target(index);
+    boolean isPeriodic =
+        (stated == null || stated.intervalSeconds() == 0)
+            && mapping.timing().periodic().stream()
+                .anyMatch(reference -> References.findAll(table, reference).contains(index));
+    return isPeriodic ? seconds : 0;
   }
 
   /** Refuses a profile's table if columns that the profile does not define cannot be told apart. */
@@ -184,7 +199,7 @@ public final class MappedPlanner {
     MappedTimes clock = clock();
     TablePlan plan = checked(rows(clock.field));
     TimeConvention timing = mapping.timing();
-    int seconds =
+    seconds =
         timing.periodic().isEmpty() || !timing.hoursColumn().isEmpty()
             ? timing.seconds()
             : clock.seconds();

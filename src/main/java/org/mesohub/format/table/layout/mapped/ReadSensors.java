@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.mapped;
 
-import org.mesohub.format.table.mapping.ColumnIdentity;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.mesohub.format.table.TableContext;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.layout.columns.ColumnMeanings;
 import org.mesohub.format.table.layout.columns.ColumnUses;
+import org.mesohub.format.table.mapping.ColumnIdentity;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnOrigin;
 import org.mesohub.format.table.mapping.ColumnTable;
