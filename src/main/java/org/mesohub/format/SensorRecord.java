@@ -115,6 +115,11 @@ public record SensorRecord(
         other, unitCell, isName, untimed, scale, tableSeconds, basis, isProvisional, former);
   }
 
+  public SensorRecord withUnitCell(String cell) {
+    return new SensorRecord(
+        heading, cell, isName, untimed, scale, tableSeconds, basis, isProvisional, former);
+  }
+
   public SensorRecord withBasis(Basis other, boolean provisional) {
     return new SensorRecord(
         heading, unitCell, isName, untimed, scale, tableSeconds, other, provisional, former);

@@ -98,7 +98,7 @@ public final class PlacedRecords implements Recall {
   private void place(SensorRecord sensor) {
     String heading = sensor.heading();
     boolean isPosition = ColumnIdentity.POSITION.matcher(heading).matches();
-    if (isPosition ? recorded.equals(headings) : sensor.isName() || staysPut(heading)) {
+    if (isPosition ? recorded.equals(headings) : sensor.isName() || staysPut(sensor)) {
       sensors.add(sensor);
       return;
     }
@@ -119,7 +119,7 @@ public final class PlacedRecords implements Recall {
         if (fitting.isPresent() || mayStillHold(sensor, index)) {
           (certain.isPresent() && fitting.isPresent() ? moved : rivals)
               .computeIfAbsent(index, any -> new ArrayList<>())
-              .add(fitting.orElse(sensor.withHeading(reference(index))));
+              .add(fitting.orElse(onColumn(sensor, index)));
         }
       }
     }
@@ -133,32 +133,47 @@ public final class PlacedRecords implements Recall {
     return sensor.basis().compareTo(SensorRecord.Basis.ANSWERED) >= 0
         && (sensor.isScaled()
             || sensor.isMarked()
-            || !ColumnIdentity.differInUnit(headings.get(index), ""));
+            || unit(onColumn(sensor, index), headings.get(index)).isEmpty());
   }
 
   /** Whether a heading still names its column, or no column has taken its place. */
-  private boolean staysPut(String heading) {
-    long now = headings.stream().filter(heading::equalsIgnoreCase).count();
-    return now == 0
+  private boolean staysPut(SensorRecord sensor) {
+    String heading = sensor.heading();
+    String now = headings.stream().filter(heading::equalsIgnoreCase).findFirst().orElse(null);
+    return now == null
         ? ColumnIdentity.indexes(ColumnIdentity.name(heading), headings).isEmpty()
-        : Collections.frequency(headings, heading)
-            <= Math.max(1, Collections.frequency(recorded, heading));
+        : ColumnIdentity.unitCell(now, headings).equalsIgnoreCase(sensor.unitCell())
+            && Collections.frequency(headings, heading)
+                <= Math.max(1, Collections.frequency(recorded, heading));
   }
 
-  /**
-   * A record for a column, in the unit of its heading; empty if that fits neither its quantity nor
-   * its factor.
-   */
+  /** A record for a column, in its unit; empty if that fits neither its quantity nor its factor. */
   private Optional<SensorRecord> at(int index, SensorRecord sensor, String former) {
-    SensorRecord placed = sensor.withHeading(reference(index));
+    SensorRecord placed = onColumn(sensor, index);
     Column column = sensor.untimed();
+    String unit = unit(placed, headings.get(index));
     return column == null
-            || !ColumnIdentity.differInUnit(former, headings.get(index))
+            || unit.equals(unit(sensor, former))
             || (column.unit().isEmpty() && sensor.isMarked())
         ? Optional.of(placed)
-        : ColumnIdentity.statedUnit(headings.get(index), column.unit())
-            .filter(unit -> !sensor.isScaled())
-            .map(unit -> placed.inUnit(unit).withBasis(sensor.basis(), sensor.isProvisional()));
+        : ColumnIdentity.code(unit, column.unit())
+            .filter(code -> !sensor.isScaled())
+            .map(code -> placed.inUnit(code).withBasis(sensor.basis(), sensor.isProvisional()));
+  }
+
+  /** The headings do not show which unit belongs to which of several equal ones. */
+  private SensorRecord onColumn(SensorRecord sensor, int index) {
+    String reference = reference(index);
+    return sensor
+        .withHeading(reference)
+        .withUnitCell(
+            reference.equals(headings.get(index))
+                ? ColumnIdentity.unitCell(reference, headings)
+                : sensor.unitCell());
+  }
+
+  private static String unit(SensorRecord sensor, String heading) {
+    return ColumnIdentity.unit(heading, sensor.unitCell());
   }
 
   /** Of the records of several loggers, the station follows those that it has values of. */

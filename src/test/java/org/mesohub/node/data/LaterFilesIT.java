@@ -236,6 +236,19 @@ class LaterFilesIT extends CommandsOnNode {
   }
 
   @Test
+  void aRecordFollowsItsColumnWhenTheRowOfUnitsChanges() {
+    String heading = "time,Temp,rh\n,%s,%%";
+    String soil = "--zone UTC --column Temp=soil_temperature[Cel]@-0.1";
+    put("cells", soil, day(heading.formatted("°C"), 1, hour -> "15,50"));
+    put("cells", "", day(heading.formatted("Deg C"), 2, hour -> "15,50"));
+    put("cells", "", day(heading.formatted("°F"), 3, hour -> "59,50"));
+
+    assertThat(values("--network cells --var soil_temperature"))
+        .hasSize(72)
+        .contains("2024-07-03T00:00 soil_temperature[[degF]]@-0.1=59");
+  }
+
+  @Test
   void aCuratorsMarkFollowsAHeadingThatGainsAUnit() {
     put("marked", "--zone UTC --units english", day("time,Temp,Wind Speed", 1, hour -> "70,6"));
     ok("sensors set --network marked --station X Wind~Speed=private --apply");

@@ -130,13 +130,13 @@ public record ColumnIdentity(String name, int rank, int count) {
     return equal.size() == count ? Optional.of(equal.get(rank)) : Optional.empty();
   }
 
-  /** The code of the unit that a heading states, if it is one of the same quantity as another. */
-  public static Optional<String> statedUnit(String heading, String like) {
-    return UnitNames.code(Heading.of(heading).unit(), like);
+  /** The unit that a heading states, in itself or in its cell of a row of units; may be empty. */
+  public static String unit(String heading, String cell) {
+    return Heading.of(heading, cell).unit();
   }
 
-  /** Whether two headings state different units. */
-  public static boolean differInUnit(String heading, String other) {
-    return !Heading.of(heading).unit().equals(Heading.of(other).unit());
+  /** The code of a stated unit, if it is one of the same quantity as another. */
+  public static Optional<String> code(String unit, String like) {
+    return UnitNames.code(unit, like);
   }
 }
