@@ -76,9 +76,10 @@ public record ColumnIdentity(String name, int rank, int count) {
    * A heading's cell in the row of units, which follows the names as "name [unit]"; may be empty.
    */
   public static String unitCell(String heading, List<String> headings) {
+    String start = heading + " [";
     return headings.stream()
-        .filter(one -> one.startsWith(heading + " ["))
-        .map(one -> one.substring(heading.length() + 2, one.length() - 1))
+        .filter(one -> one.startsWith(start) && one.endsWith("]"))
+        .map(one -> one.substring(start.length(), one.length() - 1))
         .findFirst()
         .orElse("");
   }
