@@ -250,6 +250,16 @@ class EarlierReadingsTest {
   }
 
   @Test
+  void a_running_series_needs_no_unit_when_its_name_becomes_known() {
+    TextInput input =
+        every(1, 2, "Temp,Rad Solar", i -> "20,410").answered("air_temperature[Cel] = Temp");
+
+    assertThat(input.refusal()).contains("'Rad Solar' has no unit");
+    assertThat(storedAt("A", input, "Rad_Solar[]").rows())
+        .allMatch(row -> row.contains("Rad_Solar[]=410"));
+  }
+
+  @Test
   void a_logger_s_series_keeps_its_name() {
     TextInput input =
         TextInput.of(

@@ -185,7 +185,12 @@ final class PlainColumns {
     Heading heading = unscaledHeading(index);
     String name = ColumnGuess.unknown(heading).column().variable();
     int sensor = (int) earlier.stream().filter(one -> one.column().variable().equals(name)).count();
-    ColumnGuess kept = orRunning(draft.reference(index), heading, sensor, guess);
+    Column own = period.applied(ColumnGuess.unknown(heading).column()).withSensor(sensor);
+    // A name that the vocabulary has learned since must not stop a series for want of a unit.
+    ColumnGuess kept =
+        guess.lacksUnit() && names.synonyms.contains(index) && corrections.proposals.isStored(own)
+            ? new ColumnGuess(own, Basis.NONE)
+            : orRunning(draft.reference(index), heading, sensor, guess);
     if (kept.basis() == Basis.NONE) {
       names.synonyms.remove(index);
     }
