@@ -1,5 +1,6 @@
 package org.mesohub.format.table.heading;
 
+import org.mesohub.observation.ColumnLabels;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -171,16 +172,7 @@ public final class ColumnNames {
 
   /** A column as a mapping names it: always the long label, even for MesoWest's columns. */
   public static String describe(Column column) {
-    return column.variable()
-        + "["
-        + column.unit()
-        + "]"
-        + (column.level().isEmpty() ? "" : "@" + column.level())
-        + (column.sensor() == 0 ? "" : "#" + column.sensor())
-        + (column.intervalSeconds() == 0 ? "" : "/" + column.intervalSeconds() + "s")
-        + (column.kind() == ValueKind.DECIMAL
-            ? ""
-            : "!" + column.kind().name().toLowerCase(Locale.ROOT));
+    return ColumnLabels.write(column);
   }
 
   /** The same name as the argument of a notice. */

@@ -1,5 +1,7 @@
 package org.mesohub.format.table.heading;
 
+import org.mesohub.observation.VariableDictionary;
+import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,23 +18,24 @@ public final class SenderNames {
   public static final String WEEWX = "weewx";
   public static final String RTL_433 = "rtl_433";
 
-  private static final String IGNORED = "-";
+  
   private static final int NAME_CHARS_MAX = 64;
   private static final Pattern SECRET =
       Pattern.compile(
           "(?i)(?:.*[._-])?(?:pass(?:key|word|wd)|secret|token|authorization|(?:api|app|application|access|auth|secret)[_-]?(?:key|token))");
-  private static final Pattern LABEL =
-      Pattern.compile("([^\\[]+)\\[(~?)(.*)](?:/([0-9]+)s)?(?:#([0-9]?))?");
-
-  /** One line of the table. */
-  public static final class Rule {
-    private final Pattern name;
-    private final String label;
-
-    private Rule(String name, String label) {
-      this.name =
-          Pattern.compile(label.contains("[~") ? "(?:" + name + ")(?:_(?<unit>.+))?" : name);
-      this.label = label;
+  
+  /**
+   * One line of the table.
+   *
+   * @param label null if the name is ignored
+   * @param isNumbered whether the name's first group numbers the sensor
+   */
+  public record Rule(Pattern name, @Nullable Column label, boolean isNumbered) {
+    private static Rule of(String name, String label) {
+      return new Rule(
+          Pattern.compile(label.contains("[~") ? "(?:" + name + ")(?:_(?<unit>.+))?" : name),
+          label.equals("-") ? null : VariableDictionary.byLabel(label.replaceFirst("#$", "")).orElseThrow(),
+          label.endsWith("#"));
     }
 
     /**
@@ -41,51 +44,37 @@ public final class SenderNames {
      */
     public Optional<Column> column(String text) {
       Matcher found = name.matcher(text);
-      if (text.length() > NAME_CHARS_MAX || !found.matches()) {
-        return Optional.empty();
-      }
-      Matcher parts = LABEL.matcher(label);
-      if (!parts.matches()) {
+      if (label == null || text.length() > NAME_CHARS_MAX || !found.matches()) {
         return Optional.empty();
       }
       String group = found.groupCount() == 0 || found.group(1) == null ? "1" : found.group(1);
-      String sensor = Objects.requireNonNullElse(parts.group(5), "0");
-      return unit(found, parts)
-          .map(unit ->
-              new Column(
-                  parts.group(1).replace("$1", group),
-                  "",
-                  sensor.isEmpty() ? Integer.parseInt(group) - 1 : Integer.parseInt(sensor),
-                  parts.group(4) == null ? 0 : Integer.parseInt(parts.group(4)),
-                  unit,
-                  ValueKind.DECIMAL));
+      Column column =
+          label
+              .withVariable(label.variable().replace("$1", group))
+              .withSensor(isNumbered ? Integer.parseInt(group) - 1 : label.sensor());
+      return unit(found, label.unit()).map(column::withUnit);
     }
 
-    private static Optional<String> unit(Matcher name, Matcher label) {
-      String stated = label.group(3);
-      if (label.group(2).isEmpty()) {
+    private static Optional<String> unit(Matcher name, String stated) {
+      if (!stated.startsWith("~")) {
         return Optional.of(UnitNames.code(stated).orElse(stated));
       }
       String suffix = name.group("unit");
       return suffix == null
           ? Optional.of(HeadingVocabulary.UNKNOWN_UNIT)
-          : UnitNames.code(suffix, stated);
+          : UnitNames.code(suffix, stated.substring(1));
     }
   }
 
-  private static final Map<String, List<Rule>> RULES = load();
+  private static final Map<String, List<Rule>> RULES =
+      Resources.lines(SenderNames.class, "senders.tsv")
+          .map(line -> line.split("\t", -1))
+          .collect(
+              Collectors.groupingBy(
+                  row -> row[0],
+                  Collectors.mapping(row -> Rule.of(row[1], row[2]), Collectors.toUnmodifiableList())));
 
   private SenderNames() {}
-
-  private static Map<String, List<Rule>> load() {
-    return Resources.lines(SenderNames.class, "senders.tsv")
-        .map(line -> line.split("\t", -1))
-        .collect(
-            Collectors.groupingBy(
-                fields -> fields[0],
-                Collectors.mapping(
-                    fields -> new Rule(fields[1], fields[2]), Collectors.toUnmodifiableList())));
-  }
 
   /** A sender's rules in order of precedence; none for an unknown sender. */
   public static List<Rule> rules(String sender) {
@@ -101,7 +90,7 @@ public final class SenderNames {
   public static boolean isIgnored(String sender, String name) {
     return isSecret(name)
         || rules(sender).stream()
-            .anyMatch(rule -> rule.label.equals(IGNORED) && rule.name.matcher(name).matches());
+            .anyMatch(rule -> rule.label == null && rule.name.matcher(name).matches());
   }
 
   /** Whether a name is that of a credential, which readers of the network must not see. */

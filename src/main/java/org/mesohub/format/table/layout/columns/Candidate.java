@@ -1,5 +1,9 @@
 package org.mesohub.format.table.layout.columns;
 
+import static org.mesohub.observation.PlainNames.GAUGE_TOTAL;
+import static org.mesohub.observation.PlainNames.PRECIPITATION;
+import static org.mesohub.observation.PlainNames.SINCE_LOCAL_MIDNIGHT;
+
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Set;
@@ -20,9 +24,7 @@ import org.mesohub.observation.VariableDictionary;
 
 /** The reading of one column while its values and the other columns are weighed. */
 final class Candidate {
-  static final String AMOUNT = "lwe_thickness_of_precipitation_amount";
-  private static final String DAILY_COUNTER = "precipitation_since_local_midnight";
-  static final String COUNTER = "precipitation_gauge_total";
+  
 
   /** The pressure at sea level does not stay below this. */
   private static final double SEA_LEVEL_HPA_MIN = 940;
@@ -66,7 +68,7 @@ final class Candidate {
     if (!isSettled()) {
       List<HeadingReading> all =
           HeadingReading.of(
-              field.heading(), period.applied(Column.decimal(AMOUNT, 0, "")).intervalSeconds());
+              field.heading(), period.seconds());
       all.stream()
           .filter(one -> fits(one, one.equals(all.get(0))))
           .findFirst()
@@ -202,14 +204,14 @@ final class Candidate {
       }
     } else if (quantity().equals("rain") && column.intervalSeconds() == 0) {
       double falls = sample().falls();
-      if (falls >= AMOUNT_FALLS_MIN && !is(AMOUNT)) {
-        column = column.withInterval(is(DAILY_COUNTER) ? 86_400 : 0);
-        propose(AMOUNT, "its values fall too often for a running total");
-      } else if (falls <= COUNTER_FALLS_MAX && (is(AMOUNT) || reading.use() == Use.LIKELY)) {
+      if (falls >= AMOUNT_FALLS_MIN && !is(PRECIPITATION)) {
+        column = column.withInterval(is(SINCE_LOCAL_MIDNIGHT) ? 86_400 : 0);
+        propose(PRECIPITATION, "its values fall too often for a running total");
+      } else if (falls <= COUNTER_FALLS_MAX && (is(PRECIPITATION) || reading.use() == Use.LIKELY)) {
         propose(
-            sample().returnsToZero() ? DAILY_COUNTER : COUNTER,
+            sample().returnsToZero() ? SINCE_LOCAL_MIDNIGHT : GAUGE_TOTAL,
             "its values hardly ever fall, as those of a running total");
-      } else if (is(AMOUNT) && reading.use() == Use.LIKELY && sample().high > 0) {
+      } else if (is(PRECIPITATION) && reading.use() == Use.LIKELY && sample().high > 0) {
         // A total is proposed as amounts only if it falls like them.
         isWeak |= Double.isNaN(falls) || falls < AMOUNT_FALLS_MIN;
       }
@@ -257,7 +259,7 @@ final class Candidate {
   /** The variable, or the name of a group whose variables can stand in for each other. */
   String quantity() {
     return switch (column.variable()) {
-      case AMOUNT, DAILY_COUNTER, COUNTER -> "rain";
+      case PRECIPITATION, SINCE_LOCAL_MIDNIGHT, GAUGE_TOTAL -> "rain";
       case "surface_air_pressure", "air_pressure_at_mean_sea_level", "altimeter_setting" ->
           "pressure";
       default -> column.variable();

@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.columns;
 
+import org.mesohub.format.table.heading.OwnNames;
 import java.util.Optional;
 import java.util.Set;
 import org.mesohub.format.table.heading.ColumnNames;
@@ -16,9 +17,7 @@ import org.mesohub.observation.VariableDictionary;
  * @param column the column; of a {@link Basis#NONE} heading, one of its own name
  */
 public record ColumnGuess(Column column, Basis basis) {
-  /** Names that query results use for their own columns. */
-  static final Set<String> RESERVED =
-      Set.of("commit", "commit_time", "cluster", "source", "licence", "failed_checks");
+  
 
   public enum Basis {
     /** A label or MesoWest code, as Mesohub's CSV has. */
@@ -73,7 +72,7 @@ public record ColumnGuess(Column column, Basis basis) {
   /** Keeps the heading's own name, unless that is a variable in a unit that it cannot have. */
   public static ColumnGuess unknown(Heading heading) {
     Column custom = ColumnNames.custom(heading.name(), heading.unit(), ValueKind.DECIMAL);
-    if (RESERVED.contains(custom.variable())
+    if (OwnNames.NOT_STORED.contains(custom.variable())
         || VariableDictionary.variable(custom.variable()).isPresent()) {
       custom = ColumnNames.custom(custom.variable() + "_column", heading.unit(), ValueKind.DECIMAL);
     }

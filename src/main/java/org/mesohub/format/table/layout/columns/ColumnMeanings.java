@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.columns;
 
+import org.mesohub.observation.PlainNames;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -178,10 +179,10 @@ public final class ColumnMeanings {
           && AmbiguousHeadings.isMaximumWind(one.field.heading())
           && better.field.heading().key().contains("gust")) {
         one.column = one.column.withVariable("wind_speed_maximum");
-      } else if (one.is(Candidate.AMOUNT) && one.reading.use() == Use.LIKELY) {
+      } else if (one.is(PlainNames.PRECIPITATION) && one.reading.use() == Use.LIKELY) {
         // As amounts, a running total would prevail over the other column.
-        one.column = one.column.withVariable(Candidate.COUNTER);
-      } else if (one.is(Candidate.AMOUNT) && better.is(Candidate.AMOUNT)) {
+        one.column = one.column.withVariable(PlainNames.GAUGE_TOTAL);
+      } else if (one.is(PlainNames.PRECIPITATION) && better.is(PlainNames.PRECIPITATION)) {
         // Beside precipitation, rain is only a part of it.
         one.isOwn =
             one.field.heading().key().contains("rain")

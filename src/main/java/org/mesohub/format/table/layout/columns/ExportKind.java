@@ -26,7 +26,7 @@ public record ExportKind(
   public static ExportKind of(Table table) {
     boolean hasCodes = table.names().stream().anyMatch(ColumnNames::isDistinctCode);
     boolean hasKeys =
-        Stream.of("network", "station", "time").allMatch(key -> table.indexOfKey(List.of(key)) >= 0)
+        OwnNames.KEYS.stream().allMatch(key -> table.indexOfKey(List.of(key)) >= 0)
             || table.hasAll("STN", "MNET");
     boolean isCsv =
         hasKeys

@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.columns;
 
+import org.mesohub.observation.PlainNames;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -64,10 +65,10 @@ public final class PeriodBounds {
   }
 
   private static boolean isAmount(Heading heading) {
-    return ColumnGuess.of(heading, false, false).column().variable().equals(Candidate.AMOUNT)
+    return ColumnGuess.of(heading, false, false).column().variable().equals(PlainNames.PRECIPITATION)
         || HeadingReading.of(heading, 0).stream()
             .anyMatch(
-                one -> one.isNamed() && one.columns().get(0).variable().equals(Candidate.AMOUNT));
+                one -> one.isNamed() && one.columns().get(0).variable().equals(PlainNames.PRECIPITATION));
   }
 
   /** Whether the times are midnights of mostly successive days, in any order of day and month. */

@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.columns;
 
+import org.mesohub.observation.PlainNames;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +29,6 @@ public final class PlainHeadings {
   static final Set<String> MEAN = Set.of("avg", "average", "mean", "media", "moyenne", "mittlere");
   private static final Set<String> ABSOLUTE = Set.of("highest", "lowest");
   private static final String GUST = "wind_speed_of_gust";
-  private static final String AMOUNT = "lwe_thickness_of_precipitation_amount";
 
   private final Table table;
   private final RowPeriod period;
@@ -96,7 +96,7 @@ public final class PlainHeadings {
 
   private ColumnGuess synonym(Heading heading, ColumnGuess unknown) {
     return Synonyms.column(heading, period != RowPeriod.INSTANT)
-        .filter(column -> !column.variable().equals(AMOUNT) || !isLiquidPart(heading))
+        .filter(column -> !column.variable().equals(PlainNames.PRECIPITATION) || !isLiquidPart(heading))
         .map(column -> new ColumnGuess(column, Basis.NAME))
         .orElse(unknown);
   }
@@ -110,7 +110,7 @@ public final class PlainHeadings {
   /** A month's "tmax" is usually the mean of its daily maxima, and "average rain" a normal. */
   private boolean isOtherStatistic(Heading heading, Column column) {
     boolean isExtreme = column.variable().endsWith("imum");
-    if (period == RowPeriod.INSTANT || !(isExtreme || column.variable().equals(AMOUNT))) {
+    if (period == RowPeriod.INSTANT || !(isExtreme || column.variable().equals(PlainNames.PRECIPITATION))) {
       return false;
     }
     return period == RowPeriod.MONTH && isExtreme

@@ -56,10 +56,7 @@ public final class StationColumn {
 
   /** The position of a further station id; -1 for none. */
   public static int otherId(Table table) {
-    return IntStream.range(0, table.width())
-        .filter(index -> KeyHeadings.OTHER_ID.matcher(table.heading(index).key()).matches())
-        .findFirst()
-        .orElse(-1);
+    return table.indexWhere(i -> KeyHeadings.OTHER_ID.matcher(table.heading(i).key()).matches());
   }
 
   public static boolean isRowNumber(Table table, int index) {

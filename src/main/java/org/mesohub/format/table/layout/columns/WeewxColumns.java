@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.columns;
 
+import org.mesohub.observation.PlainNames;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -24,7 +25,6 @@ import org.mesohub.observation.notice.PutCode;
 /** The columns of weewx's names, for its messages and its archive alike. */
 @Internal
 public final class WeewxColumns {
-  private static final String RAIN = "lwe_thickness_of_precipitation_amount";
   private static final List<String> SYSTEMS = List.of("1", "16", "17");
   private static final double SCALE_TOLERANCE = 0.01;
 
@@ -156,7 +156,7 @@ public final class WeewxColumns {
 
   /** Gives rain and extremes the interval of their archive record. A loop packet has none. */
   public static Column over(Column column, String minutes) {
-    return (column.variable().equals(RAIN) || IntervalExtremes.includes(column.variable()))
+    return (column.variable().equals(PlainNames.PRECIPITATION) || IntervalExtremes.includes(column.variable()))
             && minutes.matches("[0-9]{1,4}(\\.[0-9]{1,17})?")
         ? column.withInterval((int) Math.round(Double.parseDouble(minutes) * 60))
         : column;
