@@ -1,5 +1,6 @@
 package org.mesohub.format;
 
+import org.mesohub.format.table.layout.columns.ColumnGuess;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -21,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FieldChanges.UnitSource;
 import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.table.heading.SenderNames;
-import org.mesohub.format.table.layout.columns.LoneHeading;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.text.DecimalParser;
@@ -221,12 +221,11 @@ public record ConsoleReport(
 
   /** The column of an unknown name, which no query takes for a variable. */
   static Column own(String name) {
-    LoneHeading alone = LoneHeading.of(name);
-    return alone.isKnown()
+    return ColumnGuess.ofName(name).isKnown()
             || VariableDictionary.named(name).isPresent()
             || Character.isDigit(name.charAt(0))
         ? Column.decimal("reported_" + name.replaceAll("[.-]", "_"), 0, "")
-        : alone.own();
+        : ColumnGuess.own(name);
   }
 
   private static Optional<Decimal> number(Column column, @Nullable String text) {

@@ -1,5 +1,6 @@
 package org.mesohub.format.records;
 
+import org.mesohub.format.table.layout.columns.ColumnGuess;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -9,7 +10,6 @@ import org.mesohub.format.FieldNames;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.table.heading.HeadingVocabulary;
-import org.mesohub.format.table.layout.columns.LoneHeading;
 import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnTable;
@@ -72,9 +72,9 @@ record FieldRules(ColumnMapping mapping, ReaderOptions options, Set<String> matc
       String answer = answer(field);
       Stream<Column> columns =
           answer.isBlank()
-              ? Stream.of(LoneHeading.of(field))
-                  .filter(LoneHeading::isKnown)
-                  .map(LoneHeading::column)
+              ? Stream.of(ColumnGuess.ofName(field))
+                  .filter(ColumnGuess::isKnown)
+                  .map(ColumnGuess::column)
               : ColumnTable.parse(answer).values().values().stream();
       columns
           .filter(column -> !column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT))

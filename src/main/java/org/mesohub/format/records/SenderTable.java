@@ -32,7 +32,6 @@ import org.mesohub.format.table.heading.OwnNames;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
 import org.mesohub.format.table.layout.columns.ColumnMeanings;
-import org.mesohub.format.table.layout.columns.LoneHeading;
 import org.mesohub.format.table.layout.columns.Meaning;
 import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.layout.columns.RowPeriod;
@@ -346,12 +345,12 @@ final class SenderTable {
                 Heading.of(name),
                 () -> List.of(reading.value(name).text()),
                 column.equals(UNKNOWN)
-                    ? new ColumnGuess(LoneHeading.of(name).own(), Basis.NONE)
+                    ? new ColumnGuess(ColumnGuess.own(name), Basis.NONE)
                     : new ColumnGuess(column, isOpen(column) ? Basis.NAME : Basis.EXACT))));
     var meanings = ColumnMeanings.of(fields, RowPeriod.INSTANT).iterator();
     Map<String, Column> decided = new HashMap<>();
     found.forEach((name, column) -> {
-      Meaning meaning = meanings.next().withFormer(LoneHeading.of(name).own());
+      Meaning meaning = meanings.next().withFormer(ColumnGuess.own(name));
       if (isOpen(column)) {
         // A column must depend neither on one message's values nor on its other fields.
         boolean isStable =

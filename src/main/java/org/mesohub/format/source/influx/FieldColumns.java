@@ -26,7 +26,6 @@ import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
 import org.mesohub.format.table.layout.columns.ColumnMeanings;
-import org.mesohub.format.table.layout.columns.LoneHeading;
 import org.mesohub.format.table.layout.columns.Meaning;
 import org.mesohub.format.table.layout.columns.Meaning.Certainty;
 import org.mesohub.format.table.layout.columns.Proposals;
@@ -174,7 +173,7 @@ final class FieldColumns {
         if (inWeewxUnit(field.heading.text(), context).isPresent()) {
           column = WeewxColumns.continued(name, column, field.own, proposals(name));
         } else {
-          column = LoneHeading.orRunning(name, field.heading.text(), column, proposals(name));
+          column = proposals(name).orOwnName(name, field.heading.text(), column);
         }
       } else if (field.guess.basis() != Basis.EXACT) {
         boolean isCertain =
@@ -284,9 +283,9 @@ final class FieldColumns {
         || (!entity.isEmpty() && HomeAssistant.DESCRIPTION.matcher(key).matches())) {
       return Optional.empty();
     }
-    LoneHeading alone = LoneHeading.of(name);
+    ColumnGuess alone = ColumnGuess.ofName(name);
     // The measurement may be a part of the name: "soil temperature_C=8".
-    LoneHeading qualified = LoneHeading.of(measurement + " " + name);
+    ColumnGuess qualified = ColumnGuess.ofName(measurement + " " + name);
     Optional<Column> known =
         qualified.isKnown()
             ? Optional.of(qualified.column())
@@ -296,12 +295,12 @@ final class FieldColumns {
     boolean isSettled =
         known.isPresent() && !known.get().unit().equals(HeadingVocabulary.UNKNOWN_UNIT);
     Heading heading = Heading.of(name);
-    Column own = alone.own();
+    Column own = ColumnGuess.own(name);
     // Home Assistant's measurement may be set to a variable, the entity, or DOMAIN__CLASS.
     if (!entity.isEmpty() && !(isValue && isSettled && !name.contains("__"))) {
       heading = isValue ? context.entity : Heading.of(entity + "_" + key);
       if (!name.equals(entity) || !answers.isStored(network, station, own)) {
-        String variable = LoneHeading.of(heading.text()).own().variable();
+        String variable = ColumnGuess.own(heading.text()).variable();
         own = ColumnNames.custom(variable, heading.unit(), ValueKind.DECIMAL);
       }
       known = Optional.empty();
@@ -420,7 +419,7 @@ final class FieldColumns {
               sensorOfEntity.computeIfAbsent(
                   field.heading.text(), any -> entitySensors.distinct(first).sensor()));
     } else if (field.guess.lacksUnit() && !target.equals(found.column())) {
-      Column placed = LoneHeading.of(prefix + own.variable()).own();
+      Column placed = ColumnGuess.own(prefix + own.variable());
       own = continues(own, placed, context) ? own : placed;
     }
     List<Column> others = found.alternatives().stream().map(sensor::locate).toList();

@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.columns;
 
+import org.mesohub.format.table.heading.Synonyms;
 import org.mesohub.format.table.heading.OwnNames;
 import java.util.Optional;
 import java.util.Set;
@@ -50,6 +51,28 @@ public record ColumnGuess(Column column, Basis basis) {
         .orElseGet(() -> unknown(heading));
   }
 
+  /** The same for a name outside a table, such as a sender's field. Synonyms count too. */
+  public static ColumnGuess ofName(String name) {
+    Heading heading = valueHeading(name);
+    ColumnGuess guess = of(heading, false, ColumnNames.isDistinctCode(name));
+    if (guess.isKnown()) {
+      ValueKind kind = guess.column.kind() == ValueKind.TEXT ? ValueKind.TEXT : ValueKind.DECIMAL;
+      return guess.with(ofKind(guess.column, kind));
+    }
+    return Synonyms.column(heading, false)
+        .map(column -> new ColumnGuess(column, Basis.NAME))
+        .orElse(guess);
+  }
+
+  /** The column under such a name itself. */
+  public static Column own(String name) {
+    return unknown(valueHeading(name)).column;
+  }
+
+  private static Heading valueHeading(String name) {
+    return Heading.of(OwnNames.KEYS.contains(name) ? name + "_column" : name);
+  }
+
   /** Whether a label is more than a name with a unit in square brackets. */
   private static boolean isCertain(Column label, Heading heading) {
     return !heading.text().endsWith("]") || label.unit().isEmpty();
@@ -77,6 +100,11 @@ public record ColumnGuess(Column column, Basis basis) {
       custom = ColumnNames.custom(custom.variable() + "_column", heading.unit(), ValueKind.DECIMAL);
     }
     return new ColumnGuess(custom, Basis.NONE);
+  }
+
+  /** Whether the heading names a variable. */
+  public boolean isKnown() {
+    return basis != Basis.NONE;
   }
 
   public boolean lacksUnit() {

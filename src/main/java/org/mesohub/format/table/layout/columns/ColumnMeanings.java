@@ -41,11 +41,7 @@ public final class ColumnMeanings {
 
     /** A field of a message. */
     public static Field of(String name, List<String> cells) {
-      LoneHeading alone = LoneHeading.of(name);
-      return new Field(
-          Heading.of(name),
-          () -> cells,
-          new ColumnGuess(alone.column(), alone.isKnown() ? Basis.NAME : Basis.NONE));
+      return new Field(Heading.of(name), () -> cells, ColumnGuess.ofName(name));
     }
   }
 

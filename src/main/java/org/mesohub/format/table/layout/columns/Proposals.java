@@ -82,16 +82,35 @@ public final class Proposals {
     return true;
   }
 
-  /**
-   * As {@link #takes}, for a heading whose whole name gives its variable and unit. Only the names
-   * of {@link HeadingVocabulary} have always done so. For any other, a series may be running under
-   * the heading's own name, unless it has moved to the variable.
-   */
+  /** As {@link #takes}, for a heading whose whole name gives its variable and unit. */
   public boolean takesName(String reference, Heading heading, Meaning meaning, RowPeriod period) {
-    return HeadingVocabulary.column(heading).isPresent()
-        || running(meaning) == null
-        || isStored(meaning.column())
-        || takes(reference, meaning, period);
+    return !mayKeepName(heading, meaning) || takes(reference, meaning, period);
+  }
+
+  /**
+   * Only the names of {@link HeadingVocabulary} have always given their variable. For any other, a
+   * series may be running under the heading's own name, unless it has moved to the variable.
+   */
+  private boolean mayKeepName(Heading heading, Meaning meaning) {
+    return HeadingVocabulary.column(heading).isEmpty()
+        && running(meaning) != null
+        && !isStored(meaning.column());
+  }
+
+  /** The known column of a sender's field, or with a reported question the one of its series. */
+  public Column orRunning(String reference, Column known, Column former) {
+    boolean takes = takes(reference, Meaning.certain(known, BigDecimal.ONE, former), RowPeriod.INSTANT);
+    report();
+    return takes ? known : former;
+  }
+
+  /** As {@link #orRunning}, for a name whose series may run under that name itself. */
+  public Column orOwnName(String reference, String name, Column known) {
+    Column own = ColumnGuess.own(name);
+    boolean keepsName =
+        ColumnGuess.ofName(name).isKnown()
+            && mayKeepName(Heading.of(name), Meaning.certain(known, BigDecimal.ONE, own));
+    return keepsName ? orRunning(reference, known, own) : known;
   }
 
   /** The column in which the series is running, if that is not its meaning's; else null. */

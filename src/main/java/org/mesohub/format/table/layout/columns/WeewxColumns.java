@@ -64,7 +64,7 @@ public final class WeewxColumns {
     }
     for (UnitGroup group : GROUPS) {
       if (group.names.matcher(name).matches()) {
-        Column column = named == null ? LoneHeading.of(name).own() : named;
+        Column column = named == null ? ColumnGuess.own(name) : named;
         return column.withUnit(group.units.get(system));
       }
     }
@@ -82,7 +82,7 @@ public final class WeewxColumns {
       }
     }
     Matcher unitless = UNITLESS.matcher(name);
-    return unitless.matches() ? LoneHeading.of(unitless.group(1)).own() : null;
+    return unitless.matches() ? ColumnGuess.own(unitless.group(1)) : null;
   }
 
   /** An answer serves all stations of a network, so it takes the unit of each record. */
@@ -148,10 +148,7 @@ public final class WeewxColumns {
    * column from a plain table, from a line without usUnits, and from releases before 0.5.0.
    */
   public static Column continued(String name, Column known, Column former, Proposals proposals) {
-    Meaning meaning = Meaning.certain(known, BigDecimal.ONE, former);
-    boolean takes = proposals.takes(name, meaning, RowPeriod.INSTANT);
-    proposals.report();
-    return takes ? known : former;
+    return proposals.orRunning(name, known, former);
   }
 
   /** Gives rain and extremes the interval of their archive record. A loop packet has none. */
