@@ -1,5 +1,6 @@
 package org.mesohub.format.table.heading;
 
+import org.mesohub.Resources;
 import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.mesohub.observation.Units;
 
-/** The spellings of units in headings, beyond those that {@link Units} accepts everywhere. */
+/** The spellings of units in headings, beyond those that {@link Units} accepts: units.tsv. */
 public final class UnitNames {
   private static final Pattern PUNCTUATION = Pattern.compile("[^a-z0-9%]+");
   private static final Pattern DEGREES = Pattern.compile("(?:degrees?|deg|grad|o)(.+)");
@@ -18,45 +19,10 @@ public final class UnitNames {
   private static final Map<String, String> CODES = new HashMap<>();
 
   static {
-    spell("Cel", "c cel celsius celcius centigrade");
-    spell("[degF]", "f fahrenheit farenheit");
-    spell("K", "k kelvin");
-    spell(
-        "m/s",
-        "ms ms1 mps msec mpers meterssecond metressecond metersecond metresecond meterspersecond"
-            + " metrespersecond meterssec metressec");
-    spell("km/h", "kmh kmh1 kph kmph kmhr kmu kilometersperhour kilometresperhour");
-    spell("[mi_i]/h", "mph mih miih mileshour milesperhour mileshr");
-    spell("[kn_i]", "kt kts kn knot knots kni");
-    spell("hPa", "hpa hectopascal hectopascals");
-    spell("mbar", "mb mbar mbars millibar millibars");
-    spell("kPa", "kpa");
-    spell("Pa", "pa");
-    spell("[in_i'Hg]", "inhg inihg incheshg inchhg inchesofmercury");
-    spell("mm[Hg]", "mmhg torr");
-    spell("%", "% %rh rh% pct percent perc prozent");
-    spell(
-        "deg",
-        "deg degs degree degrees degt degtrue degreetrue degreestrue grad graus grados gradi degres degfromn 0360");
-    spell("deg", "degfromnorth degreefromnorth degreesfromnorth");
-    spell("deg", "degreesnorth degreeseast degreenorth degreeeast degn dege");
-    spell("W/m2", "wm2 wattm2 wattsm2 wattsmeter2 wpm2");
-    spell("MJ/m2", "mjm2 mjmm");
-    spell("kJ/m2", "kjm2");
-    spell("J/cm2", "jcm2");
-    spell("mm/h", "mmh mmhr mmh1 mmhour mmperhour");
-    spell("cm/h", "cmperhour");
-    spell("[in_i]/h", "inh inhr inih incheshour inchperhour");
-    spell("mm", "mm millimetres millimeters lm2");
-    spell("cm", "cm centimetres");
-    spell("m", "m masl meters metres");
-    spell("km", "km kilometers kilometres");
-    spell("[in_i]", "in ini inch inches");
-    spell("[ft_i]", "ft fti feet");
-    spell("[mi_i]", "mi mii miles sm");
-    spell("s", "secs second seconds");
-    spell("min", "mins minute minuten");
-    spell("h", "hr hrs hour std stunden");
+    for (String line : Resources.lines(UnitNames.class, "units.tsv").toList()) {
+      List<String> words = List.of(line.split("[\t ]"));
+      words.stream().skip(1).forEach(spelling -> CODES.put(spelling, words.getFirst()));
+    }
   }
 
   /** Units that the dictionary's variables may have, as suggestions. */
@@ -73,11 +39,7 @@ public final class UnitNames {
 
   private UnitNames() {}
 
-  private static void spell(String code, String spellings) {
-    for (String spelling : spellings.split(" ", -1)) {
-      CODES.put(spelling, code);
-    }
-  }
+  
 
   /**
    * The UCUM code of a unit, without knowing the quantity. Short spellings that have other meanings
