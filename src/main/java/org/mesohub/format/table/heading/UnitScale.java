@@ -46,6 +46,15 @@ public record UnitScale(
     return SCALES.getOrDefault(like, List.of());
   }
 
+  /** Those of them that have a unit as it stands, without a factor. */
+  public static List<UnitScale> unscaled(String like, String unit) {
+    return of(like).stream().filter(scale -> scale.is(unit) && !scale.hasFactor()).toList();
+  }
+
+  public boolean hasFactor() {
+    return !factor.equals(BigDecimal.ONE);
+  }
+
   /** False for a unit that merely converts, such as metres for rain. */
   static boolean isUsual(String unit, String like) {
     return of(like).stream().anyMatch(scale -> scale.is(unit));

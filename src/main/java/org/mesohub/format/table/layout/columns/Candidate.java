@@ -116,15 +116,13 @@ final class Candidate {
   }
 
   private boolean isPlausible(Column target, BigDecimal by) {
-    boolean isOpen = target.unit().equals(HeadingVocabulary.UNKNOWN_UNIT);
-    return Double.isNaN(sample().high)
-        || UnitScale.of(like(target)).stream()
-            .anyMatch(scale ->
-                isOpen
-                    ? sample().fits(scale)
-                    : scale.is(target.unit())
-                        && scale.factor().equals(BigDecimal.ONE)
-                        && scale.range().contains(sample().high * by.doubleValue()));
+    if (Double.isNaN(sample().high)) {
+      return true;
+    }
+    return target.unit().equals(HeadingVocabulary.UNKNOWN_UNIT)
+        ? UnitScale.of(like(target)).stream().anyMatch(sample()::fits)
+        : UnitScale.unscaled(like(target), target.unit()).stream()
+            .anyMatch(scale -> scale.range().contains(sample().high * by.doubleValue()));
   }
 
   private void take(HeadingReading taken, boolean isBest) {

@@ -74,12 +74,10 @@ public final class ColumnMeanings {
   public static List<Meaning> of(
       List<Field> fields, RowPeriod period, Function<Column, String> units) {
     List<Candidate> all = fields.stream().map(field -> new Candidate(field, period)).toList();
-    if (all.stream().anyMatch(one -> !one.isOwn && !one.isSettled())) {
-      all.stream()
-          .filter(one -> !one.isOwn && !one.isSettled())
-          .collect(Collectors.groupingBy(Candidate::stem))
-          .values()
-          .forEach(numbered -> compareNumbered(numbered, period));
+    Map<String, List<Candidate>> open =
+        all.stream().filter(one -> !one.isOwn && !one.isSettled()).collect(Collectors.groupingBy(Candidate::stem));
+    if (!open.isEmpty()) {
+      open.values().forEach(numbered -> compareNumbered(numbered, period));
       List<Candidate> known =
           new ArrayList<>(all.stream().filter(one -> !one.isOwn).sorted(PRECEDENCE).toList());
       compare(known);
@@ -105,22 +103,16 @@ public final class ColumnMeanings {
   /** The other units that some cells fit if they cannot be in their column's; else none. */
   public static List<Column> inOtherUnits(List<String> cells, Column column) {
     var sample = new ColumnSample(cells);
-    List<UnitScale> scales =
-        UnitScale.of(Candidate.like(column)).stream()
-            .filter(one -> one.factor().equals(BigDecimal.ONE))
-            .toList();
+    String like = Candidate.like(column);
     // A failed humidity sensor reads like a fraction.
-    boolean fits =
-        Candidate.like(column).equals("%")
-            || scales.stream().noneMatch(one -> one.is(column.unit()))
-            || scales.stream().anyMatch(one -> one.is(column.unit()) && sample.fits(one));
-    return fits
-        ? List.of()
-        : scales.stream()
-            .filter(sample::fits)
-            .map(one -> column.withUnit(one.unit()))
-            .distinct()
-            .toList();
+    if (like.equals("%") || sample.allows(column)) {
+      return List.of();
+    }
+    return UnitScale.of(like).stream()
+        .filter(scale -> !scale.hasFactor() && sample.fits(scale))
+        .map(scale -> column.withUnit(scale.unit()))
+        .distinct()
+        .toList();
   }
 
   /** Whether some cells have rain, and if that is asked for, fall as only amounts do. */

@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.columns;
 
+import org.mesohub.observation.Column;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -73,9 +74,15 @@ final class ColumnSample {
     if (scale.like().equals("Pa") && !isSteady) {
       return false;
     }
-    return scale.factor().equals(BigDecimal.ONE)
-        ? Double.isNaN(high) || scale.range().contains(high)
-        : scale.range().contains(high) && numbers.length >= SERIES_MIN && areWhole();
+    return scale.hasFactor()
+        ? scale.range().contains(high) && numbers.length >= SERIES_MIN && areWhole()
+        : Double.isNaN(high) || scale.range().contains(high);
+  }
+
+  /** Whether the values can be in a column's unit; true if no range is known for it. */
+  boolean allows(Column column) {
+    List<UnitScale> scales = UnitScale.unscaled(Candidate.like(column), column.unit());
+    return scales.isEmpty() || scales.stream().anyMatch(this::fits);
   }
 
   /** The share of the positive values after which the series falls; NaN if they are too few. */

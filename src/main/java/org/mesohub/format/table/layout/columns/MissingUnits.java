@@ -33,7 +33,8 @@ final class MissingUnits {
   static void find(List<Candidate> known, Function<Column, String> units) {
     for (Candidate one : known) {
       String unit = one.lacksUnit() ? units.apply(one.column) : "";
-      if (!unit.isEmpty() && mayHave(one, unit)) {
+      // A barometer in hPa among inches does not have the table's unit.
+      if (!unit.isEmpty() && one.sample().allows(one.column.withUnit(unit))) {
         one.giveUnit(unit);
       }
     }
@@ -58,14 +59,7 @@ final class MissingUnits {
     }
   }
 
-  /** Whether the values allow the table's unit, which a barometer in hPa among inches lacks. */
-  private static boolean mayHave(Candidate one, String unit) {
-    List<UnitScale> scales =
-        UnitScale.of(Candidate.like(one.column)).stream()
-            .filter(scale -> scale.is(unit) && scale.factor().equals(BigDecimal.ONE))
-            .toList();
-    return scales.isEmpty() || scales.stream().anyMatch(one.sample()::fits);
-  }
+  
 
   /** The headings of NOAA's GSOD, whose wind is in knots beside °F and inches. */
   private static boolean isUsuallyKnots(Candidate one) {
