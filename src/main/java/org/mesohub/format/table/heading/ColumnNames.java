@@ -62,9 +62,7 @@ public final class ColumnNames {
       return column;
     }
     String unit =
-        Units.code(column.unit())
-            .filter(column.unit()::equalsIgnoreCase)
-            .or(() -> Units.code(column.unit()).map(known -> column.unit()))
+        Units.code(column.unit()).map(code -> code.equalsIgnoreCase(column.unit()) ? code : column.unit())
             .or(() -> UnitNames.code(column.unit()))
             .orElse(column.unit());
     return column.withVariable(id).withUnit(unit);
@@ -86,28 +84,22 @@ public final class ColumnNames {
     }
     String id =
         name.group(1).replace(VariableDictionary.CLOUD_BASE_ALIAS, VariableDictionary.CLOUD_BASE);
-    return VariableDictionary.variable(id)
-        .flatMap(variable ->
-            unit(variable, heading.unit())
-                .map(unit ->
-                    new Column(
-                        id,
-                        level(id, name.group(4) == null ? "" : name.group(4)),
-                        name.group(5) == null ? 0 : Integer.parseInt(name.group(5)) - 1,
-                        name.group(2) == null
-                            ? 0
-                            : (int)
-                                Math.min(
-                                    Integer.MAX_VALUE,
-                                    Long.parseLong(name.group(2))
-                                        * SECONDS.getOrDefault(name.group(3), 1)),
-                        unit,
-                        variable.kind())));
+    Variable variable = VariableDictionary.variable(id).orElse(null);
+    if (variable == null) {
+      return Optional.empty();
+    }
+    String height = name.group(4) == null ? "" : name.group(4).replace('m', '-').replace('p', '.');
+    String level = height.equals(VariableDictionary.usualLevel(id)) ? "" : height;
+    int sensor = name.group(5) == null ? 0 : Integer.parseInt(name.group(5)) - 1;
+    return unit(variable, heading.unit())
+        .map(unit -> new Column(id, level, sensor, seconds(name), unit, variable.kind()));
   }
 
-  private static String level(String id, String suffix) {
-    String level = suffix.replace('m', '-').replace('p', '.');
-    return level.equals(VariableDictionary.usualLevel(id)) ? "" : level;
+  /** The interval whose count and unit are the second and third group of a name; 0 for none. */
+  private static int seconds(Matcher name) {
+    return name.group(2) == null
+        ? 0
+        : Math.clamp(Long.parseLong(name.group(2)) * SECONDS.getOrDefault(name.group(3), 1), 0, Integer.MAX_VALUE);
   }
 
   private static Optional<String> unit(Variable variable, String given) {
@@ -159,15 +151,12 @@ public final class ColumnNames {
     if (!name.matches()) {
       return custom;
     }
-    int seconds = Integer.parseInt(name.group(2)) * SECONDS.getOrDefault(name.group(3), 1);
+    int seconds = seconds(name);
+    int unit = SECONDS.getOrDefault(name.group(3), 1);
     // Tables use the largest unit that fits, so Rain_24h is a name of its own.
-    boolean isCanonical =
-        SECONDS.values().stream()
-            .noneMatch(
-                unit -> unit > SECONDS.getOrDefault(name.group(3), 1) && seconds % unit == 0);
-    return isCanonical
-        ? new Column(name.group(1), "", 0, seconds, custom.unit(), custom.kind())
-        : custom;
+    return SECONDS.values().stream().anyMatch(larger -> larger > unit && seconds % larger == 0)
+        ? custom
+        : new Column(name.group(1), "", 0, seconds, custom.unit(), custom.kind());
   }
 
   /** A column as a mapping names it: always the long label, even for MesoWest's columns. */

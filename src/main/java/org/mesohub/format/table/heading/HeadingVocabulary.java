@@ -65,9 +65,7 @@ public final class HeadingVocabulary {
         .filter(column -> !AmbiguousHeadings.isMisread(heading, column));
   }
 
-  private static boolean agrees(Column column, String unit) {
-    return UnitNames.code(unit, column.unit()).equals(Optional.of(column.unit()));
-  }
+  
 
   /** The words of a heading without neutral ones, height and period. */
   static final class Name {
@@ -109,7 +107,7 @@ public final class HeadingVocabulary {
       // A bare degree sign leaves the scale open.
       boolean degrees = UnitNames.code(unit, "deg").isPresent();
       return match(text, unit)
-          .or(() -> withSuffix().filter(found -> agrees(found, unit)))
+          .or(() -> withSuffix().filter(found -> UnitNames.spells(unit, found.unit())))
           .or(() -> degrees ? match(text, "") : Optional.empty());
     }
 

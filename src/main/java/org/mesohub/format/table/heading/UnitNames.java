@@ -67,6 +67,11 @@ public final class UnitNames {
     return code.filter(found -> Units.convertible(found, like));
   }
 
+  /** Whether a text is a spelling of the unit with this code. */
+  public static boolean spells(String text, String code) {
+    return code(text, code).equals(Optional.of(code));
+  }
+
   private static Optional<String> loose(String text) {
     String folded =
         Normalizer.normalize(text.replace("º", "°"), Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);

@@ -64,7 +64,7 @@ final class Candidate {
     reading =
         new HeadingReading(
             List.of(column), factor, Use.SURE, "", List.of(), true, false, false, List.of());
-    isOwn = field.former().basis() == Basis.NONE;
+    isOwn = !field.former().isKnown();
     if (!isSettled()) {
       List<HeadingReading> all =
           HeadingReading.of(
@@ -93,7 +93,7 @@ final class Candidate {
 
   /** Whether the reader knew both variable and unit. */
   boolean isSettled() {
-    return field.former().basis() != Basis.NONE && !field.former().lacksUnit();
+    return field.former().isKnown() && !field.former().lacksUnit();
   }
 
   ColumnSample sample() {
@@ -162,7 +162,7 @@ final class Candidate {
 
   /** Whether the values have led to another unit or scale than the heading or the cells state. */
   boolean changesStatedUnit() {
-    if (field.former().basis() != Basis.NONE || lacksUnit()) {
+    if (field.former().isKnown() || lacksUnit()) {
       return false;
     }
     var stated = new StatedUnit(field.heading(), field.cells().get());
@@ -195,7 +195,7 @@ final class Candidate {
           && !tableHasSeaLevel
           && !reason.isEmpty()
           && reading.use() != Use.SURE
-          && field.former().basis() == Basis.NONE
+          && !field.former().isKnown()
           && AmbiguousHeadings.isAnyPressure(field.heading(), column)) {
         isWeak = true;
         reason += ", though its values also fit sea level";

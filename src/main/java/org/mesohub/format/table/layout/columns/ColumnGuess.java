@@ -81,9 +81,7 @@ public record ColumnGuess(Column column, Basis basis) {
   /** A label that is followed by its own unit once more. */
   private static Optional<Column> labelWithUnit(Heading heading) {
     return ColumnNames.label(heading.name())
-        .filter(label -> !label.unit().isEmpty())
-        .filter(label ->
-            UnitNames.code(heading.unit(), label.unit()).equals(Optional.of(label.unit())));
+        .filter(label -> !label.unit().isEmpty() && UnitNames.spells(heading.unit(), label.unit()));
   }
 
   private static Optional<Column> codeWithUnit(Heading heading) {

@@ -146,7 +146,7 @@ public final class ColumnMeanings {
     Map<String, Candidate> best = new HashMap<>();
     for (Candidate one : known) {
       Candidate better = best.putIfAbsent(one.quantity(), one);
-      if (better == null || one.field.former().basis() != Basis.NONE) {
+      if (better == null || one.field.former().isKnown()) {
         continue;
       }
       // Beside a clearer heading, nothing suggests that a further probe is in the open air.
@@ -184,7 +184,7 @@ public final class ColumnMeanings {
    */
   private static boolean isGuessed(Candidate one) {
     return !one.reason.isEmpty()
-        && one.field.former().basis() == Basis.NONE
+        && !one.field.former().isKnown()
         && one.field.heading().unit().isEmpty()
         && (one.isDoubted() || !one.reading.isNamed());
   }

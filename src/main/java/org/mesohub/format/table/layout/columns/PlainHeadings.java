@@ -76,7 +76,7 @@ public final class PlainHeadings {
 
   /** Corrects what a heading says alone. */
   public ColumnGuess inContext(Heading heading, ColumnGuess alone) {
-    ColumnGuess guess = alone.basis() == Basis.NONE ? synonym(heading, alone) : alone;
+    ColumnGuess guess = alone.isKnown() ? alone : synonym(heading, alone);
     if (guess.basis() != Basis.NAME) {
       return guess;
     }

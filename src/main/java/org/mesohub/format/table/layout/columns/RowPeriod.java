@@ -102,7 +102,7 @@ public enum RowPeriod {
     List<Column> known =
         values.stream()
             .map(heading -> ColumnGuess.of(heading, false, false))
-            .filter(guess -> guess.basis() != Basis.NONE)
+            .filter(ColumnGuess::isKnown)
             .map(ColumnGuess::column)
             .filter(column -> !POSITION.contains(column.variable()))
             .toList();
