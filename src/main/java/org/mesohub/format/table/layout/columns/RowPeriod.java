@@ -87,7 +87,6 @@ public enum RowPeriod {
     }
     boolean hasDates = hasOnlyDates(table, times, table.context().settings().timeFormat());
     if (!hasDates && !isAtMidnights(table, times, values)) {
-
       boolean maySummarize =
           table.rows().size() >= DATES_MIN
               && values.stream().anyMatch(Synonyms::namesExtreme)

@@ -68,7 +68,7 @@ public record TimeColumns(List<Integer> indexes, String format) {
   public static TimeColumns find(Table table) {
     List<Kind> kinds = kinds(table, false);
     TimeColumns found = find(table, kinds);
-    return found.indexes.isEmpty() || kinds.get(found.indexes.get(0)) == Kind.UNREADABLE
+    return found.indexes.isEmpty() || kinds.get(found.first()) == Kind.UNREADABLE
         ? find(table, kinds(table, true))
         : found;
   }
@@ -76,26 +76,25 @@ public record TimeColumns(List<Integer> indexes, String format) {
   private static TimeColumns find(Table table, List<Kind> kinds) {
     TimeColumns found = completed(table, dateAndClock(table, kinds)).orWithOffset(table, kinds);
     // Two columns that are equally likely may show the same times.
-    for (int i = 0;
-        i < kinds.size()
-            && found.indexes.isEmpty()
-            && Collections.frequency(kinds, Kind.TIMESTAMP) == 2;
-        i++) {
-      TimeColumns exact = kinds.get(i) == Kind.TIMESTAMP ? of(i).orWithOffset(table, kinds) : NONE;
-      found = exact.indexes.contains(i) ? NONE : exact;
+    if (found.indexes.isEmpty() && Collections.frequency(kinds, Kind.TIMESTAMP) == 2) {
+      for (int i : List.of(kinds.indexOf(Kind.TIMESTAMP), kinds.lastIndexOf(Kind.TIMESTAMP))) {
+        TimeColumns exact = of(i).orWithOffset(table, kinds);
+        if (!exact.indexes.contains(i)) {
+          return exact;
+        }
+      }
     }
     return found;
   }
 
   private static List<Kind> kinds(Table table, boolean withHints) {
     return IntStream.range(0, table.width())
-        .mapToObj(i ->
-            kind(
-                table,
-                i,
-                KeyHeadings.isTime(table.heading(i))
-                    || (withHints && KeyHeadings.isPart(table.heading(i), "time-hint"))))
+        .mapToObj(i -> kind(table, i, isNamed(table.heading(i), withHints)))
         .toList();
+  }
+
+  private static boolean isNamed(Heading heading, boolean withHints) {
+    return KeyHeadings.isTime(heading) || (withHints && KeyHeadings.isPart(heading, "time-hint"));
   }
 
   /** What may be the time where {@link #find} has none, the likeliest first. */
@@ -125,27 +124,36 @@ public record TimeColumns(List<Integer> indexes, String format) {
     return found.stream()
         .filter(time -> !time.indexes.isEmpty())
         .map(time -> completed(table, time))
-        .filter(time -> time.distinct(table) > 1 || kinds.get(time.indexes.get(0)) != Kind.OTHER)
+        .filter(time -> time.distinct(table) > 1 || kinds.get(time.first()) != Kind.OTHER)
         .sorted(
-            Comparator.comparing((TimeColumns time) -> !isClockOfRow(table, time.indexes.get(0)))
-                .thenComparing(
-                    time -> KeyHeadings.hasWord(table.heading(time.indexes.get(0)), "record-time"))
-                .thenComparing(time -> -time.distinct(table))
-                .thenComparing(time -> !PeriodBounds.startsDays(table, time))
-                .thenComparing(time -> !table.heading(time.indexes.get(0)).words().contains("end"))
-                .thenComparing(time ->
-                    table.isMostly(
-                            time.indexes.get(0),
-                            cell -> TimeSample.instant(cell, table.context().yearMax()) != null)
-                        == (table.context().settings().zone() != null)))
+            likeliestFirst(table))
         .toList();
+  }
+
+  private static Comparator<TimeColumns> likeliestFirst(Table table) {
+    boolean hasZone = table.context().settings().zone() != null;
+    int yearMax = table.context().yearMax();
+    return Comparator.comparing((TimeColumns time) -> !isClockOfRow(table, time.first()))
+        .thenComparing(time -> KeyHeadings.hasWord(table.heading(time.first()), "record-time"))
+        .thenComparing(time -> -time.distinct(table))
+        .thenComparing(time -> !PeriodBounds.startsDays(table, time))
+        .thenComparing(time -> !table.heading(time.first()).words().contains("end"))
+        .thenComparing(time -> hasZone == table.isMostly(time.first(), cell -> TimeSample.instant(cell, yearMax) != null));
+  }
+
+  private int first() {
+    return indexes.getFirst();
   }
 
   /** The joined cells of the sampled rows. */
   Stream<String> texts(Table table) {
+    return table.rows().stream().map(new TimeJoiner(table, positions(), formatIn(table))::text);
+  }
+
+  /** The format that the sender gave, or else the detected one. */
+  String formatIn(Table table) {
     String given = table.context().settings().timeFormat();
-    return table.rows().stream()
-        .map(new TimeJoiner(table, positions(), given.isEmpty() ? format : given)::text);
+    return given.isEmpty() ? format : given;
   }
 
   /** The format of dates whose order only the sample as a whole shows; else empty. */
@@ -192,7 +200,7 @@ public record TimeColumns(List<Integer> indexes, String format) {
           || indexes.contains(other)
           || !isClockOfRow(table, other)
           || KeyHeadings.hasWord(table.heading(other), "record-time")
-          || !bound(table, other).equals(bound(table, indexes.get(0)))) {
+          || !bound(table, other).equals(bound(table, first()))) {
         continue;
       }
       List<String> local = texts(table).limit(CELLS_MAX).toList();
@@ -216,7 +224,7 @@ public record TimeColumns(List<Integer> indexes, String format) {
         }
         if (given.normalized().equals(ZoneOffset.UTC)) {
           table.warn(
-              PutCode.OTHER_TIME_COLUMN_READ.of(table.name(other), table.name(indexes.get(0))));
+              PutCode.OTHER_TIME_COLUMN_READ.of(table.name(other), table.name(first())));
           return of(other);
         }
         table.warn(PutCode.OTHER_OFFSET_SHOWN.of(given, table.name(other)));
@@ -236,7 +244,7 @@ public record TimeColumns(List<Integer> indexes, String format) {
   private static TimeColumns completed(Table table, TimeColumns found) {
     if (found.indexes.size() <= 1) {
       int month =
-          found.indexes.isEmpty() ? new TimeParts(table).find("month") : found.indexes.get(0);
+          found.indexes.isEmpty() ? new TimeParts(table).find("month") : found.first();
       String format = month < 0 ? "" : RowPeriod.monthFormat(table, month);
       // Under another heading, 200105 may be a day of 2020.
       if (!format.isEmpty() && (found.indexes.isEmpty() || !format.equals("yyyyMM"))) {
@@ -361,8 +369,7 @@ public record TimeColumns(List<Integer> indexes, String format) {
 
   /** Whether the times are read as months. */
   public boolean isMonthly(Table table) {
-    String given = table.context().settings().timeFormat();
-    return PatternTimeSyntax.isMonthly(given.isEmpty() ? format : given);
+    return PatternTimeSyntax.isMonthly(formatIn(table));
   }
 
   /** The only column of a kind with the most fitting heading; -1 for none or several. */
@@ -392,10 +399,7 @@ public record TimeColumns(List<Integer> indexes, String format) {
    * @param named whether numbers may be times
    */
   private static Kind kind(Table table, int index, boolean named) {
-    if (!named && index >= UNNAMED_COLUMNS_MAX) {
-      return Kind.OTHER;
-    }
-    if (named && HourCells.areDecimal(table.values(index))) {
+    if (named ? HourCells.areDecimal(table.values(index)) : index >= UNNAMED_COLUMNS_MAX) {
       return Kind.OTHER;
     }
     List<String> cells =

@@ -188,13 +188,10 @@ record TimeParts(Table table) {
     }
     return (isPlural || isQualified)
         && (table.values(index).stream().anyMatch(cell -> isWithin(cell, 60, 9_999))
-            || isStored(index));
+            || table.context().isStored.test(ColumnGuess.unknown(table.heading(index)).column()));
   }
 
-  private boolean isStored(int index) {
-    Column own = ColumnGuess.unknown(table.heading(index)).column();
-    return table.context().isStored.test(own);
-  }
+  
 
   /** HR is also the relative humidity, and a daily row may state its time of observation. */
   private boolean isOtherThanHour(int index, List<Integer> date) {
