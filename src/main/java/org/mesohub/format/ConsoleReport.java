@@ -1,6 +1,5 @@
 package org.mesohub.format;
 
-import org.mesohub.format.table.layout.columns.ColumnGuess;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -22,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FieldChanges.UnitSource;
 import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.table.heading.SenderNames;
+import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.format.text.DecimalParser;

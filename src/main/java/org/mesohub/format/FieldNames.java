@@ -1,12 +1,12 @@
 package org.mesohub.format;
 
-import org.mesohub.format.table.layout.columns.ColumnGuess;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.SenderNames;
+import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnTable;
 import org.mesohub.observation.Column;
@@ -17,11 +17,12 @@ public final class FieldNames {
 
   /** The columns that the names of consoles, weewx, rtl_433 and any table give it. */
   public static List<Column> columns(String name) {
-    
+
     return Stream.of(
             Stream.of("console", "metric-console", SenderNames.WEEWX, SenderNames.RTL_433)
                 .flatMap(sender -> SenderNames.column(sender, name).stream()),
-            Stream.of(ColumnGuess.ofName(name).column(), ColumnGuess.own(name), ConsoleReport.own(name)))
+            Stream.of(
+                ColumnGuess.ofName(name).column(), ColumnGuess.own(name), ConsoleReport.own(name)))
         .flatMap(columns -> columns)
         .distinct()
         .sorted(

@@ -1,6 +1,5 @@
 package org.mesohub.format.records;
 
-import org.mesohub.format.table.layout.columns.ColumnGuess;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -10,6 +9,7 @@ import org.mesohub.format.FieldNames;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnTable;

@@ -1,9 +1,9 @@
 package org.mesohub.format.records;
 
-import org.mesohub.format.table.layout.columns.ColumnGuess;
 import java.util.List;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.table.heading.SenderNames;
+import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.observation.Column;
@@ -25,7 +25,7 @@ final class WeewxPackets {
             && SenderNames.column(SenderNames.WEEWX, name).isEmpty()
             && !rules.names(name)) {
           Proposals proposals = rules.proposals(reading, name, sink);
-          column = WeewxColumns.continued(name, column, ColumnGuess.own(name), proposals);
+          column = proposals.orRunning(name, column, ColumnGuess.own(name));
         }
         reading.put(name, value, column == null ? null : WeewxColumns.over(column, minutes));
       }

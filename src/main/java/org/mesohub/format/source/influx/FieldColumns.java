@@ -171,7 +171,7 @@ final class FieldColumns {
                 ? rain(field, point, context)
                 : located(field, column, context);
         if (inWeewxUnit(field.heading.text(), context).isPresent()) {
-          column = WeewxColumns.continued(name, column, field.own, proposals(name));
+          column = proposals(name).orRunning(name, column, field.own);
         } else {
           column = proposals(name).orOwnName(name, field.heading.text(), column);
         }

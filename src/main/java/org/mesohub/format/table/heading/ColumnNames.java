@@ -1,6 +1,5 @@
 package org.mesohub.format.table.heading;
 
-import org.mesohub.observation.ColumnLabels;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnLabels;
 import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.Units;
@@ -62,7 +62,8 @@ public final class ColumnNames {
       return column;
     }
     String unit =
-        Units.code(column.unit()).map(code -> code.equalsIgnoreCase(column.unit()) ? code : column.unit())
+        Units.code(column.unit())
+            .map(code -> code.equalsIgnoreCase(column.unit()) ? code : column.unit())
             .or(() -> UnitNames.code(column.unit()))
             .orElse(column.unit());
     return column.withVariable(id).withUnit(unit);
@@ -99,7 +100,10 @@ public final class ColumnNames {
   private static int seconds(Matcher name) {
     return name.group(2) == null
         ? 0
-        : Math.clamp(Long.parseLong(name.group(2)) * SECONDS.getOrDefault(name.group(3), 1), 0, Integer.MAX_VALUE);
+        : Math.clamp(
+            Long.parseLong(name.group(2)) * SECONDS.getOrDefault(name.group(3), 1),
+            0,
+            Integer.MAX_VALUE);
   }
 
   private static Optional<String> unit(Variable variable, String given) {

@@ -65,8 +65,6 @@ public final class HeadingVocabulary {
         .filter(column -> !AmbiguousHeadings.isMisread(heading, column));
   }
 
-  
-
   /** The words of a heading without neutral ones, height and period. */
   static final class Name {
     private final String text;

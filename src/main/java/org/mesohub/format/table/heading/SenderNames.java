@@ -1,29 +1,26 @@
 package org.mesohub.format.table.heading;
 
-import org.mesohub.observation.VariableDictionary;
-import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Resources;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
 
 /** The names that consoles, weewx and rtl_433 give their values: senders.tsv. */
 public final class SenderNames {
   public static final String WEEWX = "weewx";
   public static final String RTL_433 = "rtl_433";
 
-  
   private static final int NAME_CHARS_MAX = 64;
   private static final Pattern SECRET =
       Pattern.compile(
           "(?i)(?:.*[._-])?(?:pass(?:key|word|wd)|secret|token|authorization|(?:api|app|application|access|auth|secret)[_-]?(?:key|token))");
-  
+
   /**
    * One line of the table.
    *
@@ -34,7 +31,9 @@ public final class SenderNames {
     private static Rule of(String name, String label) {
       return new Rule(
           Pattern.compile(label.contains("[~") ? "(?:" + name + ")(?:_(?<unit>.+))?" : name),
-          label.equals("-") ? null : VariableDictionary.byLabel(label.replaceFirst("#$", "")).orElseThrow(),
+          label.equals("-")
+              ? null
+              : VariableDictionary.byLabel(label.replaceFirst("#$", "")).orElseThrow(),
           label.endsWith("#"));
     }
 
@@ -72,7 +71,8 @@ public final class SenderNames {
           .collect(
               Collectors.groupingBy(
                   row -> row[0],
-                  Collectors.mapping(row -> Rule.of(row[1], row[2]), Collectors.toUnmodifiableList())));
+                  Collectors.mapping(
+                      row -> Rule.of(row[1], row[2]), Collectors.toUnmodifiableList())));
 
   private SenderNames() {}
 

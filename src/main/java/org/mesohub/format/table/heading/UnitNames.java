@@ -1,6 +1,5 @@
 package org.mesohub.format.table.heading;
 
-import org.mesohub.Resources;
 import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.mesohub.Resources;
 import org.mesohub.observation.Units;
 
 /** The spellings of units in headings, beyond those that {@link Units} accepts: units.tsv. */
@@ -38,8 +38,6 @@ public final class UnitNames {
           List.of("m", "ft", "km", "mi"));
 
   private UnitNames() {}
-
-  
 
   /**
    * The UCUM code of a unit, without knowing the quantity. Short spellings that have other meanings

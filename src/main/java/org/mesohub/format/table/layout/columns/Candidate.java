@@ -24,7 +24,6 @@ import org.mesohub.observation.VariableDictionary;
 
 /** The reading of one column while its values and the other columns are weighed. */
 final class Candidate {
-  
 
   /** The pressure at sea level does not stay below this. */
   private static final double SEA_LEVEL_HPA_MIN = 940;
@@ -66,9 +65,7 @@ final class Candidate {
             List.of(column), factor, Use.SURE, "", List.of(), true, false, false, List.of());
     isOwn = !field.former().isKnown();
     if (!isSettled()) {
-      List<HeadingReading> all =
-          HeadingReading.of(
-              field.heading(), period.seconds());
+      List<HeadingReading> all = HeadingReading.of(field.heading(), period.seconds());
       all.stream()
           .filter(one -> fits(one, one.equals(all.get(0))))
           .findFirst()

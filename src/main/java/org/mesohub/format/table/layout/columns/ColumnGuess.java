@@ -1,12 +1,11 @@
 package org.mesohub.format.table.layout.columns;
 
-import org.mesohub.format.table.heading.Synonyms;
-import org.mesohub.format.table.heading.OwnNames;
 import java.util.Optional;
-import java.util.Set;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.heading.OwnNames;
+import org.mesohub.format.table.heading.Synonyms;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
@@ -18,7 +17,6 @@ import org.mesohub.observation.VariableDictionary;
  * @param column the column; of a {@link Basis#NONE} heading, one of its own name
  */
 public record ColumnGuess(Column column, Basis basis) {
-  
 
   public enum Basis {
     /** A label or MesoWest code, as Mesohub's CSV has. */

@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.columns;
 
-import org.mesohub.observation.PlainNames;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +22,7 @@ import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
 import org.mesohub.format.table.layout.columns.Meaning.Certainty;
 import org.mesohub.format.table.mapping.SensorNumbers;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.PlainNames;
 
 /** Decides what the value columns of a table or message mean. */
 public final class ColumnMeanings {
@@ -75,7 +75,9 @@ public final class ColumnMeanings {
       List<Field> fields, RowPeriod period, Function<Column, String> units) {
     List<Candidate> all = fields.stream().map(field -> new Candidate(field, period)).toList();
     Map<String, List<Candidate>> open =
-        all.stream().filter(one -> !one.isOwn && !one.isSettled()).collect(Collectors.groupingBy(Candidate::stem));
+        all.stream()
+            .filter(one -> !one.isOwn && !one.isSettled())
+            .collect(Collectors.groupingBy(Candidate::stem));
     if (!open.isEmpty()) {
       open.values().forEach(numbered -> compareNumbered(numbered, period));
       List<Candidate> known =

@@ -1,7 +1,5 @@
 package org.mesohub.format.table.layout.columns;
 
-import org.mesohub.observation.Column;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -11,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.heading.UnitScale;
+import org.mesohub.observation.Column;
 
 /** What the sampled cells of a column show about its quantity. */
 final class ColumnSample {

@@ -2,7 +2,6 @@ package org.mesohub.format.table.layout.columns;
 
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;

@@ -59,8 +59,6 @@ final class MissingUnits {
     }
   }
 
-  
-
   /** The headings of NOAA's GSOD, whose wind is in knots beside °F and inches. */
   private static boolean isUsuallyKnots(Candidate one) {
     return one.field.heading().key().matches("wdsp|mxspd");

@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.columns;
 
-import org.mesohub.observation.PlainNames;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +14,7 @@ import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.CommonTimeSyntax;
 import org.mesohub.format.table.time.DateOrder;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.PlainNames;
 
 /** Finds times that would be stored as they are, but begin the period of their row. */
 public final class PeriodBounds {
@@ -65,10 +65,13 @@ public final class PeriodBounds {
   }
 
   private static boolean isAmount(Heading heading) {
-    return ColumnGuess.of(heading, false, false).column().variable().equals(PlainNames.PRECIPITATION)
+    return ColumnGuess.of(heading, false, false)
+            .column()
+            .variable()
+            .equals(PlainNames.PRECIPITATION)
         || HeadingReading.of(heading, 0).stream()
-            .anyMatch(
-                one -> one.isNamed() && one.columns().get(0).variable().equals(PlainNames.PRECIPITATION));
+            .anyMatch(one ->
+                one.isNamed() && one.columns().get(0).variable().equals(PlainNames.PRECIPITATION));
   }
 
   /** Whether the times are midnights of mostly successive days, in any order of day and month. */

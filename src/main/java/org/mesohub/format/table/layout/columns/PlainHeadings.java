@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.columns;
 
-import org.mesohub.observation.PlainNames;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +15,7 @@ import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.Synonyms;
 import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.PlainNames;
 
 /** What the rest of a plain table adds to the meaning of one of its headings. */
 public final class PlainHeadings {
@@ -96,7 +96,8 @@ public final class PlainHeadings {
 
   private ColumnGuess synonym(Heading heading, ColumnGuess unknown) {
     return Synonyms.column(heading, period != RowPeriod.INSTANT)
-        .filter(column -> !column.variable().equals(PlainNames.PRECIPITATION) || !isLiquidPart(heading))
+        .filter(
+            column -> !column.variable().equals(PlainNames.PRECIPITATION) || !isLiquidPart(heading))
         .map(column -> new ColumnGuess(column, Basis.NAME))
         .orElse(unknown);
   }
@@ -110,7 +111,8 @@ public final class PlainHeadings {
   /** A month's "tmax" is usually the mean of its daily maxima, and "average rain" a normal. */
   private boolean isOtherStatistic(Heading heading, Column column) {
     boolean isExtreme = column.variable().endsWith("imum");
-    if (period == RowPeriod.INSTANT || !(isExtreme || column.variable().equals(PlainNames.PRECIPITATION))) {
+    if (period == RowPeriod.INSTANT
+        || !(isExtreme || column.variable().equals(PlainNames.PRECIPITATION))) {
       return false;
     }
     return period == RowPeriod.MONTH && isExtreme

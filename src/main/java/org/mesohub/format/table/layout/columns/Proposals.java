@@ -97,9 +97,14 @@ public final class Proposals {
         && !isStored(meaning.column());
   }
 
-  /** The known column of a sender's field, or with a reported question the one of its series. */
+  /**
+   * The known column of a sender's field, or with a reported question the one in which its series
+   * runs. A name of weewx gets another column from a plain table, from a line without usUnits, and
+   * from releases before 0.5.0.
+   */
   public Column orRunning(String reference, Column known, Column former) {
-    boolean takes = takes(reference, Meaning.certain(known, BigDecimal.ONE, former), RowPeriod.INSTANT);
+    boolean takes =
+        takes(reference, Meaning.certain(known, BigDecimal.ONE, former), RowPeriod.INSTANT);
     report();
     return takes ? known : former;
   }

@@ -13,7 +13,6 @@ import org.mesohub.format.table.TimeField;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.Synonyms;
-import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
 import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.TimeScanner;
 import org.mesohub.observation.Column;

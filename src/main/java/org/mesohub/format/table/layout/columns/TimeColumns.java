@@ -125,8 +125,7 @@ public record TimeColumns(List<Integer> indexes, String format) {
         .filter(time -> !time.indexes.isEmpty())
         .map(time -> completed(table, time))
         .filter(time -> time.distinct(table) > 1 || kinds.get(time.first()) != Kind.OTHER)
-        .sorted(
-            likeliestFirst(table))
+        .sorted(likeliestFirst(table))
         .toList();
   }
 
@@ -138,7 +137,9 @@ public record TimeColumns(List<Integer> indexes, String format) {
         .thenComparing(time -> -time.distinct(table))
         .thenComparing(time -> !PeriodBounds.startsDays(table, time))
         .thenComparing(time -> !table.heading(time.first()).words().contains("end"))
-        .thenComparing(time -> hasZone == table.isMostly(time.first(), cell -> TimeSample.instant(cell, yearMax) != null));
+        .thenComparing(time ->
+            hasZone
+                == table.isMostly(time.first(), cell -> TimeSample.instant(cell, yearMax) != null));
   }
 
   private int first() {
@@ -223,8 +224,7 @@ public record TimeColumns(List<Integer> indexes, String format) {
           return of(other);
         }
         if (given.normalized().equals(ZoneOffset.UTC)) {
-          table.warn(
-              PutCode.OTHER_TIME_COLUMN_READ.of(table.name(other), table.name(first())));
+          table.warn(PutCode.OTHER_TIME_COLUMN_READ.of(table.name(other), table.name(first())));
           return of(other);
         }
         table.warn(PutCode.OTHER_OFFSET_SHOWN.of(given, table.name(other)));
@@ -243,8 +243,7 @@ public record TimeColumns(List<Integer> indexes, String format) {
   /** Adds the format of months, or the columns of AM or PM and of the offset. */
   private static TimeColumns completed(Table table, TimeColumns found) {
     if (found.indexes.size() <= 1) {
-      int month =
-          found.indexes.isEmpty() ? new TimeParts(table).find("month") : found.first();
+      int month = found.indexes.isEmpty() ? new TimeParts(table).find("month") : found.first();
       String format = month < 0 ? "" : RowPeriod.monthFormat(table, month);
       // Under another heading, 200105 may be a day of 2020.
       if (!format.isEmpty() && (found.indexes.isEmpty() || !format.equals("yyyyMM"))) {

@@ -10,7 +10,6 @@ import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.HourCells;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.heading.KeyHeadings;
-import org.mesohub.observation.Column;
 
 /** Finds a time whose year, month, day, hour and minute have a column each. */
 record TimeParts(Table table) {
@@ -190,8 +189,6 @@ record TimeParts(Table table) {
         && (table.values(index).stream().anyMatch(cell -> isWithin(cell, 60, 9_999))
             || table.context().isStored.test(ColumnGuess.unknown(table.heading(index)).column()));
   }
-
-  
 
   /** HR is also the relative humidity, and a daily row may state its time of observation. */
   private boolean isOtherThanHour(int index, List<Integer> date) {

@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.columns;
 
-import org.mesohub.observation.PlainNames;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.IntervalExtremes;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.notice.Argument;
 import org.mesohub.observation.notice.PutCode;
@@ -143,17 +143,15 @@ public final class WeewxColumns {
     };
   }
 
-  /**
-   * The known column, or with a question the one in which the series runs. A name gets another
-   * column from a plain table, from a line without usUnits, and from releases before 0.5.0.
-   */
+  /** See {@link Proposals#orRunning}. */
   public static Column continued(String name, Column known, Column former, Proposals proposals) {
     return proposals.orRunning(name, known, former);
   }
 
   /** Gives rain and extremes the interval of their archive record. A loop packet has none. */
   public static Column over(Column column, String minutes) {
-    return (column.variable().equals(PlainNames.PRECIPITATION) || IntervalExtremes.includes(column.variable()))
+    return (column.variable().equals(PlainNames.PRECIPITATION)
+                || IntervalExtremes.includes(column.variable()))
             && minutes.matches("[0-9]{1,4}(\\.[0-9]{1,17})?")
         ? column.withInterval((int) Math.round(Double.parseDouble(minutes) * 60))
         : column;
