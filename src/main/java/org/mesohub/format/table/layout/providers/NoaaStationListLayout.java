@@ -1,5 +1,7 @@
 package org.mesohub.format.table.layout.providers;
 
+import org.mesohub.format.table.TableContext;
+import java.util.function.Function;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,12 +26,8 @@ import org.mesohub.observation.station.Description.Field;
  */
 public final class NoaaStationListLayout implements TableLayout {
   private static final Pattern ISD_ID = Pattern.compile("[0-9A-Z]{6}[0-9]{5}");
+  private static final String NO_ISD_ID = "USAF and WBAN are not an id of six and five characters";
 
-  private static final Map<Field, String[]> TEXTS =
-      Map.of(
-          Field.NAME, new String[] {"STATION NAME", "NAME"},
-          Field.STATE, new String[] {"STATE", "ST"},
-          Field.COUNTRY, new String[] {"CTRY", "ISO_CODE"});
 
   @Override
   public @Nullable Table find(TableSample sample) {
@@ -45,64 +43,34 @@ public final class NoaaStationListLayout implements TableLayout {
         || (KeyHeadings.isTime(heading) && !heading.key().matches("begin|end"));
   }
 
-  private static String isdId(TableRow row, int usaf, int wban) {
-    return ArchiveStations.padded(row.cell(usaf), ArchiveStations.USAF_DIGITS)
-        + ArchiveStations.padded(row.cell(wban), ArchiveStations.WBAN_DIGITS);
-  }
-
   @Override
   public TableSection open(Table table) {
+    int ghcn = table.indexOf("GHCN_ID");
+    int usaf = table.indexOf("USAF");
+    int wban = table.indexOf("WBAN");
+    Function<TableRow, String> isdId =
+        row ->
+            ArchiveStations.padded(row.cell(usaf), ArchiveStations.USAF_DIGITS)
+                + ArchiveStations.padded(row.cell(wban), ArchiveStations.WBAN_DIGITS);
+    TableContext context = table.context();
+    KeyField station = ghcn < 0 ? KeyField.station(context, isdId) : KeyField.station(context, ghcn);
+    var list = new StationListSection(table, station, KeyField.network(context));
+    if (ghcn < 0) {
+      list.checkIds(row -> ISD_ID.matcher(isdId.apply(row)).matches() ? null : NO_ISD_ID);
+    }
+    list.text(Field.NAME, index(table, "STATION NAME", "NAME"), "");
+    list.text(Field.STATE, index(table, "STATE", "ST"), "");
+    list.text(Field.COUNTRY, index(table, "CTRY", "ISO_CODE"), "");
     int latitude = index(table, "LAT", "LATITUDE");
     int longitude = index(table, "LON", "LONGITUDE");
     int elevation = index(table, "ELEV(M)", "ELEVATION");
-    int usaf = table.indexOf("USAF");
-    int wban = table.indexOf("WBAN");
-    StationListSection placed = list(table);
-    placed.position(latitude, Column.decimal("latitude", 0, "deg"));
-    placed.position(longitude, Column.decimal("longitude", 0, "deg"));
+    list.position(latitude, Column.decimal("latitude", 0, "deg"));
+    list.position(longitude, Column.decimal("longitude", 0, "deg"));
     if (elevation >= 0) {
-      placed.position(elevation, Column.decimal("surface_altitude", 0, "m"));
+      list.position(elevation, Column.decimal("surface_altitude", 0, "m"));
     }
-    StationListSection unplaced = list(table);
-    List<Integer> keys =
-        table.hasAll("GHCN_ID") ? List.of(table.indexOf("GHCN_ID")) : List.of(usaf, wban);
-    unplaced.others(placed.others(keys, Map.of(), Set.of()));
-    return new TableSection() {
-      @Override
-      public String format() {
-        return placed.format();
-      }
-
-      @Override
-      public Table table() {
-        return table;
-      }
-
-      @Override
-      public @Nullable String read(TableRow row) {
-        if (!table.hasAll("GHCN_ID") && !ISD_ID.matcher(isdId(row, usaf, wban)).matches()) {
-          return "USAF and WBAN are not an id of six and five characters";
-        }
-        return (Positions.isUnknown(row, latitude, longitude) ? unplaced : placed).read(row);
-      }
-
-      @Override
-      public void finish() {
-        placed.finish();
-        unplaced.finish();
-      }
-    };
-  }
-
-  private static StationListSection list(Table table) {
-    int usaf = table.indexOf("USAF");
-    int wban = table.indexOf("WBAN");
-    KeyField station =
-        table.hasAll("GHCN_ID")
-            ? KeyField.station(table.context(), table.indexOf("GHCN_ID"))
-            : KeyField.station(table.context(), row -> isdId(row, usaf, wban));
-    var list = new StationListSection(table, station, KeyField.network(table.context()));
-    TEXTS.forEach((field, names) -> list.text(field, index(table, names[0], names[1]), ""));
+    list.omitPositionIf(row -> Positions.isUnknown(row, latitude, longitude));
+    list.others(ghcn < 0 ? List.of(usaf, wban) : List.of(ghcn), Map.of(), Set.of());
     return list;
   }
 

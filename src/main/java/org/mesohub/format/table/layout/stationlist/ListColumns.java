@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.stationlist;
 
+import java.util.Collection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -38,7 +39,7 @@ import org.mesohub.observation.station.Identifiers;
  * The columns of a station list beyond its key and fields: the period, identifiers, a sensor and a
  * note. Every other column is an attribute, and so is a cell that cannot be what its heading says.
  */
-public final class ListColumns {
+final class ListColumns {
   /** What a heading can stand for, with the pattern of its {@link Heading#key}. */
   enum Role {
     FROM("(valid|effective|date)?from(date|time)?(utc)?"),
@@ -89,16 +90,17 @@ public final class ListColumns {
   String fault = "";
 
   /**
-   * @param taken the columns of the key and the fields
+   * @param keys the columns of the station and the network
+   * @param taken those and the columns of the fields
    * @param renamed headings that a mapping gives to columns
    * @param ignored columns that are reported as not stored
    */
   ListColumns(
       Table table,
+      Collection<Integer> keys,
       Set<Integer> taken,
       Map<Integer, String> renamed,
-      Set<Integer> ignored,
-      Function<TableRow, Object> station) {
+      Set<Integer> ignored) {
     this.table = table;
     this.context = table.context();
     this.isTerminated = table.name(table.width() - 1).endsWith(";");
@@ -130,7 +132,7 @@ public final class ListColumns {
     report.send();
     this.periods =
         roles.containsKey(Role.FROM) || roles.containsKey(Role.TO)
-            ? new ListPeriods(table, index(Role.FROM), index(Role.TO), station)
+            ? new ListPeriods(table, index(Role.FROM), index(Role.TO), keys)
             : null;
   }
 

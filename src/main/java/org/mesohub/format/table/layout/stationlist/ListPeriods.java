@@ -1,5 +1,6 @@
 package org.mesohub.format.table.layout.stationlist;
 
+import java.util.Collection;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -78,14 +79,14 @@ final class ListPeriods {
   /**
    * @param from -1 for none, like {@code to}
    */
-  ListPeriods(Table table, int from, int to, Function<TableRow, Object> station) {
+  ListPeriods(Table table, int from, int to, Collection<Integer> keys) {
     this.table = table;
     this.context = table.context();
     this.from = from;
     this.to = to;
     this.syntax = syntax();
     this.zone = zone();
-    this.inclusion = inclusion(station);
+    this.inclusion = inclusion(row -> keys.stream().map(row::cell).toList());
     context.sink().applied(ReadOption.TIME_FORMAT);
     context.sink().applied(ReadOption.ZONE);
   }

@@ -1,5 +1,7 @@
 package org.mesohub.format.table.layout.stationlist;
 
+import java.util.function.Predicate;
+import java.util.function.Function;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,6 +55,8 @@ public final class StationListSection implements TableSection {
   private final Map<Integer, Column> positions = new LinkedHashMap<>();
   private List<StationRecord> stations = new ArrayList<>();
   private boolean namesAreUnquoted;
+  private Function<TableRow, @Nullable String> idFault = row -> null;
+  private Predicate<TableRow> isUnplaced = row -> false;
   private @Nullable ListColumns others;
   private boolean warnedOfElevation;
 
@@ -87,7 +91,7 @@ public final class StationListSection implements TableSection {
    *
    * @param keys the columns of the station and the network
    */
-  public ListColumns others(
+  public void others(
       Collection<Integer> keys, Map<Integer, String> renamed, Set<Integer> ignored) {
     var taken = new HashSet<>(keys);
     taken.addAll(textIndexes.values());
@@ -95,14 +99,17 @@ public final class StationListSection implements TableSection {
     Map<String, Integer> last = new HashMap<>();
     positions.forEach((index, column) -> last.put(column.variable(), index));
     taken.addAll(last.values());
-    others =
-        new ListColumns(
-            table, taken, renamed, ignored, row -> keys.stream().map(row::cell).toList());
-    return others;
+    others = new ListColumns(table, keys, taken, renamed, ignored);
   }
 
-  public void others(ListColumns columns) {
-    others = columns;
+  /** For lists whose ids have a fixed form: gives the reason to reject a row, or null. */
+  public void checkIds(Function<TableRow, @Nullable String> fault) {
+    idFault = fault;
+  }
+
+  /** For lists that have a code for an unknown position. */
+  public void omitPositionIf(Predicate<TableRow> isUnknown) {
+    isUnplaced = isUnknown;
   }
 
   /** For lists that do not quote separators in names: a row's surplus fields belong to its name. */
@@ -122,16 +129,17 @@ public final class StationListSection implements TableSection {
 
   @Override
   public @Nullable String read(TableRow row) {
+    String wrongId = idFault.apply(row);
+    if (wrongId != null) {
+      return wrongId;
+    }
     int name = textIndexes.getOrDefault(Field.NAME, -1);
-    if (namesAreUnquoted && name >= 0) {
-      while (row.count() > table.paddedWidth()) {
-        row.fields().joinWithNext(name);
-      }
+    while (namesAreUnquoted && name >= 0 && row.count() > table.paddedWidth()) {
+      row.fields().joinWithNext(name);
     }
     // A time zone in the last column may be left out.
-    int widthMin =
-        table.width()
-            - (textIndexes.getOrDefault(Field.TIME_ZONE, -1) == table.width() - 1 ? 1 : 0);
+    boolean endsInZone = textIndexes.getOrDefault(Field.TIME_ZONE, -1) == table.width() - 1;
+    int widthMin = table.width() - (endsInZone ? 1 : 0);
     if (row.count() < widthMin || !row.isEmptyFrom(table.paddedWidth())) {
       return "station row has " + row.count() + " fields, expected " + table.width();
     }
@@ -139,7 +147,8 @@ public final class StationListSection implements TableSection {
       return "the row is a heading or a comment";
     }
     Map<String, Decimal> position = new LinkedHashMap<>();
-    for (Map.Entry<Integer, Column> column : positions.entrySet()) {
+    Map<Integer, Column> known = isUnplaced.test(row) ? Map.of() : positions;
+    for (Map.Entry<Integer, Column> column : known.entrySet()) {
       String fault = readPosition(row, column.getKey(), column.getValue(), position);
       if (fault != null && !column.getValue().variable().equals(ELEVATION)) {
         return fault;
