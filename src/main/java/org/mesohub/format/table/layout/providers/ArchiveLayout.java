@@ -1,5 +1,8 @@
 package org.mesohub.format.table.layout.providers;
 
+import org.mesohub.format.table.TableSample;
+import org.mesohub.format.table.TableRow;
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,6 +28,8 @@ import org.mesohub.observation.notice.PutCode;
 
 /** A table of one of NOAA's archives, whose format defines its columns, units and codes. */
 abstract class ArchiveLayout implements TableLayout {
+  private static final int ROWS_TESTED = 50;
+
   private final String title;
 
   /**
@@ -45,6 +50,18 @@ abstract class ArchiveLayout implements TableLayout {
   /** Whether a column that is not stored is too unimportant to be reported. */
   boolean isAuxiliary(String name) {
     return false;
+  }
+
+  /** The table without a heading, if half of the first rows after the titles fit; else null. */
+  static @Nullable Table headless(
+      TableSample sample, List<String> names, Predicate<TableRow> isTitle, Predicate<TableRow> fits) {
+    List<TableRow> rows = sample.rows().subList(0, Math.min(ROWS_TESTED, sample.rows().size()));
+    long fitting = rows.stream().filter(fits).count();
+    if (fitting == 0) {
+      return null;
+    }
+    int first = (int) rows.stream().takeWhile(isTitle).count();
+    return 2 * fitting >= rows.size() - first ? sample.withoutHeading(first).withNames(names) : null;
   }
 
   /**

@@ -32,15 +32,15 @@ final class ArchiveStations {
    */
   static KeyField ofColumn(Table table, int index, int digits, String title) {
     if (index < 0) {
-      return given(table).orElseThrow(() -> noStation(title, "has no station column"));
+      if (table.context().settings().station().isEmpty()) {
+        throw noStation(title, "has no station column");
+      }
+      return KeyField.station(table.context());
     }
     for (String id : table.values(index)) {
       if (ROUNDED.matcher(id).matches()) {
-        String reason = "the station id '%s' was rounded by a spreadsheet".formatted(id);
-        throw FormatException.asking(
-            reason
-                + "; nothing was stored: put the original file, or remove the column and pass --station",
-            Question.of(ReadOption.STATION, reason));
+        throw Question.of(ReadOption.STATION, "the station id '%s' was rounded by a spreadsheet".formatted(id))
+            .refusal("nothing was stored: put the original file, or remove the column and pass --station");
       }
     }
     return KeyField.station(table.context(), row -> padded(row.cell(index), digits));
@@ -65,15 +65,12 @@ final class ArchiveStations {
     return number.group(1) == null ? cell.replaceAll("[^0-9]", "") : number.group(1);
   }
 
-  static Optional<KeyField> given(Table table) {
-    String station = table.context().settings().station();
-    return station.isEmpty()
-        ? Optional.empty()
-        : Optional.of(KeyField.station(table.context(), station));
-  }
-
-  /** The station whose id is the groups of a pattern that the file's name matches. */
-  static Optional<KeyField> ofFileName(Table table, Pattern pattern) {
+  /** The sender's station, or else the groups of a pattern that the file's name matches. */
+  static Optional<String> ofFile(Table table, Pattern pattern) {
+    String given = table.context().settings().station();
+    if (!given.isEmpty()) {
+      return Optional.of(given);
+    }
     Matcher name = pattern.matcher(fileName(table));
     if (!name.matches()) {
       return Optional.empty();
@@ -84,7 +81,7 @@ final class ArchiveStations {
     }
     String id = joined.toString().toUpperCase(Locale.ROOT);
     table.note("the station is " + id + ", by the file's name");
-    return Optional.of(KeyField.station(table.context(), id));
+    return Optional.of(id);
   }
 
   /** Without its folders. */
@@ -94,8 +91,7 @@ final class ArchiveStations {
   }
 
   static FormatException noStation(String title, String cause) {
-    return FormatException.asking(
-        "this %s table %s; nothing was stored: pass --station ID".formatted(title, cause),
-        Question.of(ReadOption.STATION, "this " + title + " table " + cause));
+    return Question.of(ReadOption.STATION, "this " + title + " table " + cause)
+        .refusal("nothing was stored: pass --station ID");
   }
 }

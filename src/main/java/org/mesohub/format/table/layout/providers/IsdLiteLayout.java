@@ -23,7 +23,6 @@ import org.mesohub.observation.notice.PutCode;
  */
 public final class IsdLiteLayout extends ArchiveLayout {
   private static final String TITLE = "ISD-Lite";
-  private static final int ROWS_TESTED = 50;
 
   private static final Pattern NAME =
       Pattern.compile("(?i)([0-9A][0-9]{5})-([0-9]{5})(?:[-_. ].*)?");
@@ -36,43 +35,34 @@ public final class IsdLiteLayout extends ArchiveLayout {
 
   @Override
   public @Nullable Table find(TableSample sample) {
-    List<TableRow> rows = sample.rows().subList(0, Math.min(ROWS_TESTED, sample.rows().size()));
     boolean isNamed = NAME.matcher(ArchiveStations.fileName(sample.under(0))).matches();
-    int first = 0;
-    while (first < rows.size() && rows.get(first).isComment()) {
-      first++;
-    }
-    long matching =
-        rows.stream()
-            .filter(row -> isNamed || FIXED_WIDTH.matcher(row.text()).matches())
-            .filter(IsdLiteColumns::isRow)
-            .count();
-    return matching > 0 && 2 * matching >= rows.size() - first && rows.get(first).hasValues()
-        ? sample.withoutHeading(first).withNames(IsdLiteColumns.NAMES)
-        : null;
+    Table table =
+        headless(
+            sample,
+            IsdLiteColumns.NAMES,
+            TableRow::isComment,
+            row -> (isNamed || FIXED_WIDTH.matcher(row.text()).matches()) && IsdLiteColumns.isRow(row));
+    return table != null && sample.rows().get(table.firstRow()).hasValues() ? table : null;
   }
 
   @Override
   public TableSection open(Table table) {
     int[] times = IntStream.range(0, IsdLiteColumns.TIME_PARTS).toArray();
     var known = TimeField.Known.zone(ZoneOffset.UTC).withFormat("yyyy MM dd HH");
-    KeyField station =
-        ArchiveStations.given(table)
-            .or(() -> ArchiveStations.ofFileName(table, NAME))
-            .orElseGet(() -> namedAfterFile(table));
+    String id = ArchiveStations.ofFile(table, NAME).orElseGet(() -> namedAfterFile(table));
     return new TablePlan("isd-lite", table, new TimeField(table, known, times))
-        .rows(station, fields(table, times))
+        .rows(KeyField.station(table.context(), id), fields(table, times))
         .open();
   }
 
-  private static KeyField namedAfterFile(Table table) {
+  private static String namedAfterFile(Table table) {
     String id =
         ArchiveStations.fileName(table).replaceFirst("(?:\\.[A-Za-z][A-Za-z0-9]{1,2})+$", "");
     if (id.isBlank() || id.equals("-")) {
       throw ArchiveStations.noStation(TITLE, "has no station column and no file name");
     }
     table.warn(PutCode.STATION_NOT_IN_FILE_NAME.of(id));
-    return KeyField.station(table.context(), id);
+    return id;
   }
 
   @Override

@@ -61,9 +61,8 @@ public final class LcdLayout extends ArchiveLayout {
             .inStandardTime()
             .atEndOfDay(isDailySummary(table));
     if (time.needsZone()) {
-      throw FormatException.asking(
-          "LCD times are the station's local standard time; nothing was stored: pass its zone, as --zone America/Chicago or --zone -06:00",
-          Question.of(ReadOption.ZONE, "LCD times are the station's local standard time"));
+      throw Question.of(ReadOption.ZONE, "LCD times are the station's local standard time")
+          .refusal("nothing was stored: pass its zone, as --zone America/Chicago or --zone -06:00");
     }
     table.note(
         "LCD %s, with %s units"

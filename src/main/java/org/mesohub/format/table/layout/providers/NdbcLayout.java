@@ -99,8 +99,8 @@ public final class NdbcLayout extends ArchiveLayout {
     if (index >= 0) {
       return KeyField.station(table.context(), index);
     }
-    return ArchiveStations.given(table)
-        .or(() -> ArchiveStations.ofFileName(table, NAME))
+    return ArchiveStations.ofFile(table, NAME)
+        .map(id -> KeyField.station(table.context(), id))
         .orElseThrow(() ->
             ArchiveStations.noStation(
                 TITLE, "names its station only in a file name such as 41001h2023.txt"));

@@ -24,7 +24,6 @@ import org.mesohub.format.table.TimeField;
 public final class UscrnLayout extends ArchiveLayout {
   private static final String TITLE = "USCRN";
   private static final String STATION = "WBANNO";
-  private static final int ROWS_TESTED = 50;
 
   private static final Pattern WBAN = Pattern.compile("[0-9]{4,5}");
   private static final Pattern DATE = Pattern.compile("20[0-9]{2}[01][0-9][0-3][0-9]");
@@ -50,16 +49,11 @@ public final class UscrnLayout extends ArchiveLayout {
   }
 
   private static @Nullable Table headless(TableSample sample) {
-    List<TableRow> rows = sample.rows().subList(0, Math.min(ROWS_TESTED, sample.rows().size()));
-    int first = 0;
-    while (first < rows.size() && isTitle(rows.get(first))) {
-      first++;
-    }
     for (UscrnProduct product : UscrnProduct.ALL) {
       List<String> names = product.names();
-      long matching = rows.stream().filter(row -> isRow(row, names)).count();
-      if (matching > 0 && 2 * matching >= rows.size() - first) {
-        return sample.withoutHeading(first).withNames(names);
+      Table table = headless(sample, names, UscrnLayout::isTitle, row -> isRow(row, names));
+      if (table != null) {
+        return table;
       }
     }
     return null;
@@ -90,9 +84,8 @@ public final class UscrnLayout extends ArchiveLayout {
     int station = table.indexOf(STATION);
     TimeField time = time(table);
     if (time.needsZone()) {
-      throw FormatException.asking(
-          "this USCRN table has only local standard time; nothing was stored: pass the station's zone, as --zone America/Chicago or --zone -06:00",
-          Question.of(ReadOption.ZONE, "this USCRN table has only local standard time"));
+      throw Question.of(ReadOption.ZONE, "this USCRN table has only local standard time")
+          .refusal("nothing was stored: pass the station's zone, as --zone America/Chicago or --zone -06:00");
     }
     return new TablePlan("uscrn", table, time)
         .rows(
