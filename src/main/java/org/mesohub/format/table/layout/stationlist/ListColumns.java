@@ -1,8 +1,8 @@
 package org.mesohub.format.table.layout.stationlist;
 
-import java.util.Collection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -79,19 +78,15 @@ final class ListColumns {
   private final Map<Integer, String> names = new LinkedHashMap<>();
   private final Map<Role, Integer> roles = new EnumMap<>(Role.class);
   private final Map<Integer, String> attributes = new LinkedHashMap<>();
-  private final @Nullable ListPeriods periods;
   private final String heightUnit;
   private boolean warnedOfWigos;
 
-  /** MesoWest ends each line with a semicolon. */
-  private final boolean isTerminated;
-
-  /** Why the last row was invalid. */
-  String fault = "";
+  /** Null if the lines have no dates. */
+  final @Nullable ListPeriods periods;
 
   /**
    * @param keys the columns of the station and the network
-   * @param taken those and the columns of the fields
+   * @param taken those and the columns of the fields, unless they are renamed
    * @param renamed headings that a mapping gives to columns
    * @param ignored columns that are reported as not stored
    */
@@ -103,12 +98,11 @@ final class ListColumns {
       Set<Integer> ignored) {
     this.table = table;
     this.context = table.context();
-    this.isTerminated = table.name(table.width() - 1).endsWith(";");
     var report = new ColumnReport(table);
     for (int i = 0; i < table.width(); i++) {
       String name = renamed.getOrDefault(i, unterminated(i, table.heading(i).text()));
       Role role = Role.of(Heading.of(name));
-      boolean isFree = !taken.contains(i) || renamed.containsKey(i);
+      boolean isFree = !taken.contains(i);
       if (isFree && (ignored.contains(i) || name.isEmpty() || name.startsWith("Unnamed: "))) {
         report.skipped(i);
       } else if (isFree || (role != null && SCHEMES.contains(role))) {
@@ -125,7 +119,7 @@ final class ListColumns {
     this.heightUnit = heightUnit();
     roles.forEach((role, index) -> report.role(meaning(role), index));
     names.forEach((index, name) -> {
-      if (!roles.containsValue(index) && (!taken.contains(index) || renamed.containsKey(index))) {
+      if (!roles.containsValue(index) && !taken.contains(index)) {
         addAttribute(index, name, report);
       }
     });
@@ -222,8 +216,9 @@ final class ListColumns {
     return names.getOrDefault(index, "");
   }
 
+  /** MesoWest ends each line with a semicolon. */
   private String unterminated(int index, String text) {
-    return isTerminated && index == table.width() - 1 && text.endsWith(";")
+    return index == table.width() - 1 && table.name(index).endsWith(";") && text.endsWith(";")
         ? text.substring(0, text.length() - 1)
         : text;
   }
@@ -236,19 +231,11 @@ final class ListColumns {
   }
 
   /**
-   * Null if the row is invalid; see {@link #fault}. Reports the cells that cannot be stored.
+   * Reports the cells that cannot be stored.
    *
    * @param lacksElevation whether the row has a position and leaves its elevation empty
    */
-  StationRecord.@Nullable Details read(TableRow row, boolean lacksElevation) {
-    TimeRange period = TimeRange.ALL;
-    if (periods != null) {
-      period = periods.read(row);
-      if (period == null) {
-        fault = periods.fault;
-        return null;
-      }
-    }
+  StationRecord.Details read(TableRow row, TimeRange period, boolean lacksElevation) {
     Map<String, String> others = new HashMap<>();
     attributes.forEach((index, name) -> put(others, name, row, index));
     Map<String, String> identifiers = identifiers(row, others);

@@ -74,12 +74,15 @@ public final class StationListLayout implements TableLayout {
       return null;
     }
     int positions = 0;
+    int inEnglish = 0;
     // A long table of observations may have the columns of a period too.
     boolean hasValues = table.indexOfKey(List.of("value")) >= 0;
     for (Heading heading : table.headings()) {
       ColumnGuess guess = ColumnGuess.of(heading, false, false);
-      if (POSITION.contains(guess.column().variable()) || position(heading).isPresent()) {
+      boolean isKnown = POSITION.contains(guess.column().variable());
+      if (isKnown || position(heading).isPresent()) {
         positions++;
+        inEnglish += isKnown ? 1 : 0;
       } else if (!hasValues && isOfStation(heading)) {
         continue;
       } else if (guess.basis() != ColumnGuess.Basis.NONE
@@ -88,11 +91,7 @@ public final class StationListLayout implements TableLayout {
         return null;
       }
     }
-    long known =
-        table.headings().stream()
-            .filter(one -> POSITION.contains(ColumnGuess.of(one, false, false).column().variable()))
-            .count();
-    boolean isEnglish = table.indexOfKey(IDS) >= 0 && known >= Math.min(2, positions);
+    boolean isEnglish = table.indexOfKey(IDS) >= 0 && inEnglish >= Math.min(2, positions);
     if (idColumn(table) < 0 || (!isEnglish && (positions < 2 || mayHoldObservations(table)))) {
       return null;
     }

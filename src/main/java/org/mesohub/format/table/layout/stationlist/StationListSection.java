@@ -1,7 +1,5 @@
 package org.mesohub.format.table.layout.stationlist;
 
-import java.util.function.Predicate;
-import java.util.function.Function;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,6 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +32,7 @@ import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.VariableDictionary;
@@ -91,14 +92,14 @@ public final class StationListSection implements TableSection {
    *
    * @param keys the columns of the station and the network
    */
-  public void others(
-      Collection<Integer> keys, Map<Integer, String> renamed, Set<Integer> ignored) {
+  public void others(Collection<Integer> keys, Map<Integer, String> renamed, Set<Integer> ignored) {
     var taken = new HashSet<>(keys);
     taken.addAll(textIndexes.values());
     // Of two columns of a coordinate the last one counts, and the other is an attribute too.
     Map<String, Integer> last = new HashMap<>();
     positions.forEach((index, column) -> last.put(column.variable(), index));
     taken.addAll(last.values());
+    taken.removeAll(renamed.keySet());
     others = new ListColumns(table, keys, taken, renamed, ignored);
   }
 
@@ -113,7 +114,7 @@ public final class StationListSection implements TableSection {
   }
 
   /** For lists that do not quote separators in names: a row's surplus fields belong to its name. */
-  public void allowUnquotedNames() {
+  void allowUnquotedNames() {
     namesAreUnquoted = true;
   }
 
@@ -181,11 +182,15 @@ public final class StationListSection implements TableSection {
     boolean hasSite = !description.get(Field.LATITUDE).isEmpty();
     boolean hasElevations =
         positions.values().stream().anyMatch(column -> column.variable().equals(ELEVATION));
-    StationRecord.Details details =
-        columns.read(row, hasSite && hasElevations && description.get(Field.ELEVATION).isEmpty());
-    if (details == null) {
-      return columns.fault;
+    boolean lacksElevation = hasSite && hasElevations && description.get(Field.ELEVATION).isEmpty();
+    TimeRange period = TimeRange.ALL;
+    if (columns.periods != null) {
+      period = columns.periods.read(row);
+      if (period == null) {
+        return columns.periods.fault;
+      }
     }
+    StationRecord.Details details = columns.read(row, period, lacksElevation);
     if (details.isDated() && hasSite == description.get(Field.LONGITUDE).isEmpty()) {
       return "a dated line has only one of latitude and longitude; give both, or neither";
     }
