@@ -2,7 +2,6 @@ package org.mesohub.format.table.layout;
 
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -178,15 +177,14 @@ public final class TableLayouts {
       throw new FormatException(text);
     }
     // A file that names its stations is a download, whose units are chosen each time.
-    List<Profile> ofLoggers =
+    boolean areOfLoggers =
         profiles.stream()
             .map(offer -> options.profiles().select(offer.value()).selectedProfile())
-            .filter(Objects::nonNull)
-            .filter(one ->
-                one.mapping().source().question().isEmpty()
-                    && !one.mapping().roles().containsKey(Role.STATION))
-            .toList();
-    if (ofLoggers.size() == profiles.size()) {
+            .allMatch(one ->
+                one != null
+                    && one.mapping().source().question().isEmpty()
+                    && !one.mapping().roles().containsKey(Role.STATION));
+    if (areOfLoggers) {
       String station = settings(options.hints(), given, null).station();
       String name =
           options

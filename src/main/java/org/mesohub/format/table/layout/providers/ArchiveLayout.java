@@ -1,13 +1,11 @@
 package org.mesohub.format.table.layout.providers;
 
-import org.mesohub.format.table.TableSample;
-import org.mesohub.format.table.TableRow;
-import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.source.noaa.Decoder;
 import org.mesohub.format.source.noaa.DryHours;
@@ -17,6 +15,8 @@ import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableLayout;
+import org.mesohub.format.table.TableRow;
+import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.layout.columns.ColumnReport;
@@ -54,14 +54,19 @@ abstract class ArchiveLayout implements TableLayout {
 
   /** The table without a heading, if half of the first rows after the titles fit; else null. */
   static @Nullable Table headless(
-      TableSample sample, List<String> names, Predicate<TableRow> isTitle, Predicate<TableRow> fits) {
+      TableSample sample,
+      List<String> names,
+      Predicate<TableRow> isTitle,
+      Predicate<TableRow> fits) {
     List<TableRow> rows = sample.rows().subList(0, Math.min(ROWS_TESTED, sample.rows().size()));
     long fitting = rows.stream().filter(fits).count();
     if (fitting == 0) {
       return null;
     }
     int first = (int) rows.stream().takeWhile(isTitle).count();
-    return 2 * fitting >= rows.size() - first ? sample.withoutHeading(first).withNames(names) : null;
+    return 2 * fitting >= rows.size() - first
+        ? sample.withoutHeading(first).withNames(names)
+        : null;
   }
 
   /**

@@ -39,8 +39,11 @@ final class ArchiveStations {
     }
     for (String id : table.values(index)) {
       if (ROUNDED.matcher(id).matches()) {
-        throw Question.of(ReadOption.STATION, "the station id '%s' was rounded by a spreadsheet".formatted(id))
-            .refusal("nothing was stored: put the original file, or remove the column and pass --station");
+        throw Question.of(
+                ReadOption.STATION,
+                "the station id '%s' was rounded by a spreadsheet".formatted(id))
+            .refusal(
+                "nothing was stored: put the original file, or remove the column and pass --station");
       }
     }
     return KeyField.station(table.context(), row -> padded(row.cell(index), digits));

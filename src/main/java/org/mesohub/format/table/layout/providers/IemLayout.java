@@ -30,6 +30,7 @@ import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.ColumnReport;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.VariableDictionary;
 
@@ -38,8 +39,6 @@ import org.mesohub.observation.VariableDictionary;
  * {@code #DEBUG} line or in the heading, as in {@code valid(UTC)}.
  */
 public final class IemLayout implements TableLayout {
-  private static final String AMOUNT = "lwe_thickness_of_precipitation_amount";
-
   /** A region's zone in the heading of a one-minute download. */
   private static final Pattern ZONE_IN_HEADING = Pattern.compile("(?i)valid\\(([a-z]+/.+)\\)");
 
@@ -59,7 +58,7 @@ public final class IemLayout implements TableLayout {
       Map.of(
           "gust_sknt", Column.decimal("wind_speed_of_gust", 0, "[kn_i]"),
           "gust_drct", Column.decimal("wind_gust_from_direction", 0, "deg"),
-          "precip", Column.decimal(AMOUNT, 60, "[in_i]"),
+          "precip", Column.decimal(PlainNames.PRECIPITATION, 60, "[in_i]"),
           "pres1", pressure(0),
           "pres2", pressure(1),
           "pres3", pressure(2));
@@ -70,17 +69,14 @@ public final class IemLayout implements TableLayout {
 
   @Override
   public @Nullable Table find(TableSample sample) {
-    return sample.find(table -> table.indexOf("station") >= 0 && valid(table) >= 0);
+    return sample.find(
+        table -> table.hasAll("station") && valid(table) >= 0 && !table.hasAll("time"));
   }
 
   private static int valid(Table table) {
-    for (int i = 0; i < table.width(); i++) {
-      if (table.name(i).regionMatches(true, 0, "valid", 0, 5)
-          && table.heading(i).key().equals("valid")) {
-        return table.indexOf("time") < 0 ? i : -1;
-      }
-    }
-    return -1;
+    return table.indexWhere(i ->
+        table.name(i).regionMatches(true, 0, "valid", 0, 5)
+            && table.heading(i).key().equals("valid"));
   }
 
   @Override
@@ -104,8 +100,10 @@ public final class IemLayout implements TableLayout {
     var report = new ColumnReport(table);
     List<FieldReader> fields = new ArrayList<>();
     for (int i = 0; i < table.width(); i++) {
-      if (i != station && i != valid) {
-        field(table, i, oneMinute, report).ifPresent(fields::add);
+      if (isRedundant(table, i)) {
+        report.skipped(i);
+      } else if (i != station && i != valid) {
+        fields.add(field(table, i, oneMinute, report));
       }
     }
     if (table.indexOf("metar") >= 0) {
@@ -138,38 +136,35 @@ public final class IemLayout implements TableLayout {
     return ofHeading == null ? table.context().declaredZone : ofHeading;
   }
 
-  private static Optional<FieldReader> field(
-      Table table, int index, boolean oneMinute, ColumnReport report) {
+  private static boolean isRedundant(Table table, int index) {
+    String name = table.name(index).toLowerCase(Locale.ROOT);
+    Converted converted = CONVERTED.get(name);
+    return name.isEmpty()
+        || name.equals("station_name")
+        || (converted != null && table.hasAll(converted.original));
+  }
+
+  private static FieldReader field(Table table, int index, boolean oneMinute, ColumnReport report) {
     String name = table.name(index).toLowerCase(Locale.ROOT);
     Optional<Column> own = VariableDictionary.named("iem", name).map(Named::column);
     if (own.isPresent()) {
-      return own.map(column -> Fields.of(table, index, column));
+      return Fields.of(table, index, own.get());
     }
     Converted converted = CONVERTED.get(name);
-    if (name.isEmpty()
-        || name.equals("station_name")
-        || (converted != null && table.indexOf(converted.original) >= 0)) {
-      report.skipped(index);
-      return Optional.empty();
-    }
-    ColumnGuess guess = ColumnGuess.of(table.heading(index), false, false);
     if (converted != null) {
       Column original = VariableDictionary.named("iem", converted.original).orElseThrow().column();
-      var column = Column.decimal(original.variable(), original.intervalSeconds(), converted.unit);
-      return Optional.of(reported(table, index, column, report));
+      return reported(table, index, original.withUnit(converted.unit), report);
     }
     if (oneMinute && ONE_MINUTE.containsKey(name)) {
-      return Optional.of(reported(table, index, ONE_MINUTE.get(name), report));
+      return reported(table, index, ONE_MINUTE.get(name), report);
     }
+    ColumnGuess guess = ColumnGuess.of(table.heading(index), false, false);
     if (guess.basis() != ColumnGuess.Basis.NONE && !guess.lacksUnit()) {
-      return Optional.of(reported(table, index, guess.column(), report));
+      return reported(table, index, guess.column(), report);
     }
     Column custom = ColumnGuess.unknown(table.heading(index)).column();
-    return Optional.of(
-        Fields.inferred(
-            table,
-            index,
-            kind -> reported(table, index, ColumnGuess.ofKind(custom, kind), report)));
+    return Fields.inferred(
+        table, index, kind -> reported(table, index, ColumnGuess.ofKind(custom, kind), report));
   }
 
   private static FieldReader reported(Table table, int index, Column column, ColumnReport report) {

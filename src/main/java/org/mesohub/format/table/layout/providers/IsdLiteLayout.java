@@ -1,7 +1,6 @@
 package org.mesohub.format.table.layout.providers;
 
 import java.time.ZoneOffset;
-import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -41,7 +40,9 @@ public final class IsdLiteLayout extends ArchiveLayout {
             sample,
             IsdLiteColumns.NAMES,
             TableRow::isComment,
-            row -> (isNamed || FIXED_WIDTH.matcher(row.text()).matches()) && IsdLiteColumns.isRow(row));
+            row ->
+                (isNamed || FIXED_WIDTH.matcher(row.text()).matches())
+                    && IsdLiteColumns.isRow(row));
     return table != null && sample.rows().get(table.firstRow()).hasValues() ? table : null;
   }
 

@@ -1,15 +1,15 @@
 package org.mesohub.format.table.layout.providers;
 
-import org.mesohub.format.table.TableContext;
-import java.util.function.Function;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.source.noaa.Positions;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableContext;
 import org.mesohub.format.table.TableLayout;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
@@ -27,7 +27,6 @@ import org.mesohub.observation.station.Description.Field;
 public final class NoaaStationListLayout implements TableLayout {
   private static final Pattern ISD_ID = Pattern.compile("[0-9A-Z]{6}[0-9]{5}");
   private static final String NO_ISD_ID = "USAF and WBAN are not an id of six and five characters";
-
 
   @Override
   public @Nullable Table find(TableSample sample) {
@@ -53,7 +52,8 @@ public final class NoaaStationListLayout implements TableLayout {
             ArchiveStations.padded(row.cell(usaf), ArchiveStations.USAF_DIGITS)
                 + ArchiveStations.padded(row.cell(wban), ArchiveStations.WBAN_DIGITS);
     TableContext context = table.context();
-    KeyField station = ghcn < 0 ? KeyField.station(context, isdId) : KeyField.station(context, ghcn);
+    KeyField station =
+        ghcn < 0 ? KeyField.station(context, isdId) : KeyField.station(context, ghcn);
     var list = new StationListSection(table, station, KeyField.network(context));
     if (ghcn < 0) {
       list.checkIds(row -> ISD_ID.matcher(isdId.apply(row)).matches() ? null : NO_ISD_ID);

@@ -45,11 +45,10 @@ import org.mesohub.observation.notice.PutCode;
 
 /** Detects the variables of one TOA5 table. */
 final class Toa5Columns {
-  private static final String RECORD = "RECORD";
   private static final int DAY_SECONDS = 86_400;
 
+  private final FoundTable found;
   private final Table table;
-  private final String station;
   private final RowSink sink;
   private final @Nullable TableRow processing;
   private final MappingDraft draft;
@@ -60,7 +59,6 @@ final class Toa5Columns {
   private final Map<Integer, String> firstNames = new HashMap<>();
 
   private final SensorNumbers sensors = new SensorNumbers();
-  private final Set<Integer> defined;
   private final int intervalSeconds;
 
   /** Stands before the names of aggregates that nothing else keeps apart from another table. */
@@ -72,8 +70,8 @@ final class Toa5Columns {
       @Nullable TableRow processing,
       String name,
       long[] clockMicros) {
+    this.found = found;
     this.table = found.table;
-    this.station = found.station;
     this.sink = table.context().sink();
     this.processing = processing;
     this.draft = draft;
@@ -86,15 +84,12 @@ final class Toa5Columns {
     if (given > 0 || (intervalSeconds > 0 && clockMicros.length > 1)) {
       table.context().shown.put(Recall.INTERVAL + name, Integer.toString(intervalSeconds));
     }
-    this.defined = found.defined;
-    draft.tableSeconds =
-        index -> LoggerColumns.isAggregate(processing(index)) ? intervalSeconds : 0;
+    draft.tableSeconds = index -> isAggregate(index) ? intervalSeconds : 0;
     sink.applied(ReadOption.INTERVAL);
     boolean lacksInterval =
         intervalSeconds == 0
             && clockMicros.length > 0
-            && IntStream.range(0, table.width())
-                .anyMatch(i -> LoggerColumns.isAggregate(processing(i)));
+            && IntStream.range(0, table.width()).anyMatch(this::isAggregate);
     // A single record at midnight may cover a whole day, so its aggregates get names such as
     // Table1_AirTC_Avg.
     boolean mayBeDaily = lacksInterval && Math.floorMod(clockMicros[0], Day.MICROS) == 0;
@@ -114,6 +109,10 @@ final class Toa5Columns {
     return processing == null ? "" : processing.cell(index);
   }
 
+  private boolean isAggregate(int index) {
+    return LoggerColumns.isAggregate(processing(index));
+  }
+
   /** Writes the variables to the draft. */
   void detect(int timeIndex) {
     MappingOverrides corrections = draft.corrections;
@@ -123,7 +122,8 @@ final class Toa5Columns {
             .filter(i ->
                 i != timeIndex
                     && !corrections.isIgnored(i)
-                    && (!table.name(i).equalsIgnoreCase(RECORD) || corrections.target(i) != null)
+                    && (!table.name(i).equalsIgnoreCase(Toa5Layout.RECORD)
+                        || corrections.target(i) != null)
                     && !table.name(i).isEmpty())
             .boxed()
             .toList();
@@ -137,7 +137,7 @@ final class Toa5Columns {
       // An answer also serves the logger's other tables with these headings.
       if (corrected != null
           && corrections.isAnswered(index)
-          && LoggerColumns.isAggregate(processing(index))
+          && isAggregate(index)
           && (usual(index).isPresent()
               || VariableDictionary.variable(corrected.variable()).isEmpty())) {
         corrected = corrected.withInterval(0);
@@ -176,7 +176,7 @@ final class Toa5Columns {
                   : guess,
               corrections.statedUnit(index)));
     });
-    defined.addAll(everyday.keySet());
+    found.defined.addAll(everyday.keySet());
     List<Meaning> meanings =
         ColumnMeanings.of(
             fields,
@@ -211,7 +211,7 @@ final class Toa5Columns {
     String given = table.context().settings().network();
     return options
         .answers()
-        .isStored(given.isEmpty() ? options.defaultNetwork() : given, station, column);
+        .isStored(given.isEmpty() ? options.defaultNetwork() : given, found.station, column);
   }
 
   /** Whether the station has values in one column but none in the meant one. If so, it warns. */
@@ -289,8 +289,7 @@ final class Toa5Columns {
   }
 
   private Column timed(int index, Column meant) {
-    boolean takesInterval =
-        LoggerColumns.isAggregate(processing(index)) && meant.intervalSeconds() == 0;
+    boolean takesInterval = isAggregate(index) && meant.intervalSeconds() == 0;
     return takesInterval ? meant.withInterval(intervalSeconds) : meant;
   }
 
@@ -377,7 +376,7 @@ final class Toa5Columns {
   }
 
   private boolean isPrefixed(int index) {
-    return !prefix.isEmpty() && LoggerColumns.isAggregate(processing(index));
+    return !prefix.isEmpty() && isAggregate(index);
   }
 
   private Column own(int index) {

@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
-import org.mesohub.format.RowSink;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.source.campbell.LoggerColumns;
 import org.mesohub.format.source.campbell.TableInterval;
@@ -36,7 +35,7 @@ import org.mesohub.observation.notice.PutCode;
  */
 public final class Toa5Layout implements TableLayout {
   private static final String TIME = "TIMESTAMP";
-  private static final String RECORD = "RECORD";
+  static final String RECORD = "RECORD";
 
   /** Positions in the first line. */
   private static final int STATION = 1;
@@ -108,11 +107,7 @@ public final class Toa5Layout implements TableLayout {
           "station : ?");
     }
     new Toa5Columns(
-            found,
-            draft,
-            processing,
-            item(logger(table), TABLE),
-            clockTimes(table, timeIndex, draft))
+            found, draft, processing, item(table, TABLE), clockTimes(table, timeIndex, draft))
         .detect(timeIndex);
     if (draft.hasQuestions()) {
       draft.checkSample(null, new TimeField(table, TimeField.Known.NOTHING, timeIndex));
@@ -138,7 +133,7 @@ public final class Toa5Layout implements TableLayout {
       time.orUtc();
       seconds =
           TableInterval.seconds(
-              item(logger(table), TABLE),
+              item(table, TABLE),
               time.formatQuestion().isEmpty() ? time.sampledClockTimes() : new long[0]);
     }
     if (seconds > 0 && !mapped.isEmpty() && !mapped.contains(seconds)) {
@@ -180,7 +175,8 @@ public final class Toa5Layout implements TableLayout {
         && !row.firstCell().equalsIgnoreCase("TOA5");
   }
 
-  private static String item(List<String> logger, int position) {
+  private static String item(Table table, int position) {
+    List<String> logger = logger(table);
     return position < logger.size() ? logger.get(position) : "";
   }
 
@@ -189,21 +185,19 @@ public final class Toa5Layout implements TableLayout {
    * name gets its serial number too, as in {@code CR1000_1002}.
    */
   private static String station(Table table) {
-    List<String> logger = logger(table);
     if (!table.context().settings().station().isEmpty()) {
       return table.context().settings().station();
     }
-    RowSink sink = table.context().sink();
-    String name = item(logger, STATION);
+    String name = item(table, STATION);
     if (name.isEmpty()) {
       return "";
     }
     boolean isDefault =
-        DEFAULT_NAME.matcher(name).matches() || name.equalsIgnoreCase(item(logger, MODEL));
+        DEFAULT_NAME.matcher(name).matches() || name.equalsIgnoreCase(item(table, MODEL));
     String id =
-        isDefault && !item(logger, SERIAL).isEmpty() ? name + "_" + item(logger, SERIAL) : name;
+        isDefault && !item(table, SERIAL).isEmpty() ? name + "_" + item(table, SERIAL) : name;
     if (isDefault) {
-      sink.warn(PutCode.LOGGER_HAS_DEFAULT_NAME.of(name, id));
+      table.warn(PutCode.LOGGER_HAS_DEFAULT_NAME.of(name, id));
     }
     int column = table.indexOfKey(KeyHeadings.STATION);
     if (column >= 0) {
@@ -212,7 +206,7 @@ public final class Toa5Layout implements TableLayout {
               !value.isEmpty() && !CellKinds.isNumber(value) && !value.equalsIgnoreCase(name))
           .findFirst()
           .ifPresent(
-              value -> sink.warn(PutCode.STATION_IS_LOGGER.of(id, table.name(column), value)));
+              value -> table.warn(PutCode.STATION_IS_LOGGER.of(id, table.name(column), value)));
     }
     return id;
   }

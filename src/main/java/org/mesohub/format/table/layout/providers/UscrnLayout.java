@@ -85,7 +85,8 @@ public final class UscrnLayout extends ArchiveLayout {
     TimeField time = time(table);
     if (time.needsZone()) {
       throw Question.of(ReadOption.ZONE, "this USCRN table has only local standard time")
-          .refusal("nothing was stored: pass the station's zone, as --zone America/Chicago or --zone -06:00");
+          .refusal(
+              "nothing was stored: pass the station's zone, as --zone America/Chicago or --zone -06:00");
     }
     return new TablePlan("uscrn", table, time)
         .rows(

@@ -149,11 +149,14 @@ public final class WeewxLayout implements TableLayout {
 
     private FieldReader field(int index) {
       Column column = bySystem.computeIfAbsent(system, absent -> columns())[index];
-      boolean isStated =
-          column.intervalSeconds() > 0
-              || (corrections.target(index) != null && !corrections.isAnswered(index));
+      boolean isStated = column.intervalSeconds() > 0 || isMapped(index);
       return fields.computeIfAbsent(
-          new Source(index, isStated ? column : WeewxColumns.over(column, minutes)), this::curated);
+          new Source(index, isStated ? column : WeewxColumns.over(column, minutes)),
+          this::newField);
+    }
+
+    private boolean isMapped(int index) {
+      return corrections.target(index) != null && !corrections.isAnswered(index);
     }
 
     /** By position, the columns in the current unit system. */
@@ -194,20 +197,15 @@ public final class WeewxLayout implements TableLayout {
       return WeewxColumns.continued(name, inArchive, former, corrections.proposals);
     }
 
-    private FieldReader curated(Source source) {
-      FieldReader usual = newField(source);
-      boolean isMapped =
-          corrections.target(source.index) != null && !corrections.isAnswered(source.index);
-      return isMapped ? usual : VariedField.of(table, source.index, source.column, usual);
-    }
-
     private FieldReader newField(Source source) {
       int index = source.index;
       Column column = source.column;
-      return column.unit().isEmpty() && column.kind() == ValueKind.DECIMAL
-          ? Fields.inferred(
-              table, index, kind -> Fields.of(table, index, ColumnGuess.ofKind(column, kind)))
-          : Fields.of(table, index, column);
+      FieldReader usual =
+          column.unit().isEmpty() && column.kind() == ValueKind.DECIMAL
+              ? Fields.inferred(
+                  table, index, kind -> Fields.of(table, index, ColumnGuess.ofKind(column, kind)))
+              : Fields.of(table, index, column);
+      return isMapped(index) ? usual : VariedField.of(table, index, column, usual);
     }
 
     @Override
