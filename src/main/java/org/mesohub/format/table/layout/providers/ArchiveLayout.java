@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.source.noaa.Decoder;
 import org.mesohub.format.source.noaa.DryHours;
@@ -14,6 +15,8 @@ import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableLayout;
+import org.mesohub.format.table.TableRow;
+import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.layout.columns.ColumnReport;
@@ -25,6 +28,8 @@ import org.mesohub.observation.notice.PutCode;
 
 /** A table of one of NOAA's archives, whose format defines its columns, units and codes. */
 abstract class ArchiveLayout implements TableLayout {
+  private static final int ROWS_TESTED = 50;
+
   private final String title;
 
   /**
@@ -45,6 +50,23 @@ abstract class ArchiveLayout implements TableLayout {
   /** Whether a column that is not stored is too unimportant to be reported. */
   boolean isAuxiliary(String name) {
     return false;
+  }
+
+  /** The table without a heading, if half of the first rows after the titles fit; else null. */
+  static @Nullable Table headless(
+      TableSample sample,
+      List<String> names,
+      Predicate<TableRow> isTitle,
+      Predicate<TableRow> fits) {
+    List<TableRow> rows = sample.rows().subList(0, Math.min(ROWS_TESTED, sample.rows().size()));
+    long fitting = rows.stream().filter(fits).count();
+    if (fitting == 0) {
+      return null;
+    }
+    int first = (int) rows.stream().takeWhile(isTitle).count();
+    return 2 * fitting >= rows.size() - first
+        ? sample.withoutHeading(first).withNames(names)
+        : null;
   }
 
   /**

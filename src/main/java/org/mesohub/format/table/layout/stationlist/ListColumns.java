@@ -2,6 +2,7 @@ package org.mesohub.format.table.layout.stationlist;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,7 +38,7 @@ import org.mesohub.observation.station.Identifiers;
  * The columns of a station list beyond its key and fields: the period, identifiers, a sensor and a
  * note. Every other column is an attribute, and so is a cell that cannot be what its heading says.
  */
-public final class ListColumns {
+final class ListColumns {
   /** What a heading can stand for, with the pattern of its {@link Heading#key}. */
   enum Role {
     FROM("(valid|effective|date)?from(date|time)?(utc)?"),
@@ -78,35 +78,31 @@ public final class ListColumns {
   private final Map<Integer, String> names = new LinkedHashMap<>();
   private final Map<Role, Integer> roles = new EnumMap<>(Role.class);
   private final Map<Integer, String> attributes = new LinkedHashMap<>();
-  private final @Nullable ListPeriods periods;
   private final String heightUnit;
   private boolean warnedOfWigos;
 
-  /** MesoWest ends each line with a semicolon. */
-  private final boolean isTerminated;
-
-  /** Why the last row was invalid. */
-  String fault = "";
+  /** Null if the lines have no dates. */
+  final @Nullable ListPeriods periods;
 
   /**
-   * @param taken the columns of the key and the fields
+   * @param keys the columns of the station and the network
+   * @param taken those and the columns of the fields, unless they are renamed
    * @param renamed headings that a mapping gives to columns
    * @param ignored columns that are reported as not stored
    */
   ListColumns(
       Table table,
+      Collection<Integer> keys,
       Set<Integer> taken,
       Map<Integer, String> renamed,
-      Set<Integer> ignored,
-      Function<TableRow, Object> station) {
+      Set<Integer> ignored) {
     this.table = table;
     this.context = table.context();
-    this.isTerminated = table.name(table.width() - 1).endsWith(";");
     var report = new ColumnReport(table);
     for (int i = 0; i < table.width(); i++) {
       String name = renamed.getOrDefault(i, unterminated(i, table.heading(i).text()));
       Role role = Role.of(Heading.of(name));
-      boolean isFree = !taken.contains(i) || renamed.containsKey(i);
+      boolean isFree = !taken.contains(i);
       if (isFree && (ignored.contains(i) || name.isEmpty() || name.startsWith("Unnamed: "))) {
         report.skipped(i);
       } else if (isFree || (role != null && SCHEMES.contains(role))) {
@@ -123,14 +119,14 @@ public final class ListColumns {
     this.heightUnit = heightUnit();
     roles.forEach((role, index) -> report.role(meaning(role), index));
     names.forEach((index, name) -> {
-      if (!roles.containsValue(index) && (!taken.contains(index) || renamed.containsKey(index))) {
+      if (!roles.containsValue(index) && !taken.contains(index)) {
         addAttribute(index, name, report);
       }
     });
     report.send();
     this.periods =
         roles.containsKey(Role.FROM) || roles.containsKey(Role.TO)
-            ? new ListPeriods(table, index(Role.FROM), index(Role.TO), station)
+            ? new ListPeriods(table, index(Role.FROM), index(Role.TO), keys)
             : null;
   }
 
@@ -220,8 +216,9 @@ public final class ListColumns {
     return names.getOrDefault(index, "");
   }
 
+  /** MesoWest ends each line with a semicolon. */
   private String unterminated(int index, String text) {
-    return isTerminated && index == table.width() - 1 && text.endsWith(";")
+    return index == table.width() - 1 && table.name(index).endsWith(";") && text.endsWith(";")
         ? text.substring(0, text.length() - 1)
         : text;
   }
@@ -234,19 +231,11 @@ public final class ListColumns {
   }
 
   /**
-   * Null if the row is invalid; see {@link #fault}. Reports the cells that cannot be stored.
+   * Reports the cells that cannot be stored.
    *
    * @param lacksElevation whether the row has a position and leaves its elevation empty
    */
-  StationRecord.@Nullable Details read(TableRow row, boolean lacksElevation) {
-    TimeRange period = TimeRange.ALL;
-    if (periods != null) {
-      period = periods.read(row);
-      if (period == null) {
-        fault = periods.fault;
-        return null;
-      }
-    }
+  StationRecord.Details read(TableRow row, TimeRange period, boolean lacksElevation) {
     Map<String, String> others = new HashMap<>();
     attributes.forEach((index, name) -> put(others, name, row, index));
     Map<String, String> identifiers = identifiers(row, others);

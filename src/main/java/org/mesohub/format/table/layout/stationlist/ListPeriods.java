@@ -6,6 +6,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -78,14 +79,14 @@ final class ListPeriods {
   /**
    * @param from -1 for none, like {@code to}
    */
-  ListPeriods(Table table, int from, int to, Function<TableRow, Object> station) {
+  ListPeriods(Table table, int from, int to, Collection<Integer> keys) {
     this.table = table;
     this.context = table.context();
     this.from = from;
     this.to = to;
     this.syntax = syntax();
     this.zone = zone();
-    this.inclusion = inclusion(station);
+    this.inclusion = inclusion(row -> keys.stream().map(row::cell).toList());
     context.sink().applied(ReadOption.TIME_FORMAT);
     context.sink().applied(ReadOption.ZONE);
   }
