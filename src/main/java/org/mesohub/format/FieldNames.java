@@ -17,7 +17,6 @@ public final class FieldNames {
 
   /** The columns that the names of consoles, weewx, rtl_433 and any table give it. */
   public static List<Column> columns(String name) {
-
     return Stream.of(
             Stream.of("console", "metric-console", SenderNames.WEEWX, SenderNames.RTL_433)
                 .flatMap(sender -> SenderNames.column(sender, name).stream()),

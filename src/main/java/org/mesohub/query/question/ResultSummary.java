@@ -1,5 +1,6 @@
 package org.mesohub.query.question;
 
+import org.mesohub.observation.QualifiedName;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -28,7 +29,11 @@ public record ResultSummary(
 
   public List<String> absentNetworks(List<String> names) {
     var absent = new LinkedHashSet<>(names);
-    stations.forEach(key -> absent.remove(StationSelector.parse(key).network()));
+    for (String key : stations) {
+      String network = StationSelector.parse(key).network();
+      absent.remove(network);
+      absent.remove(QualifiedName.bare(network));
+    }
     return List.copyOf(absent);
   }
 

@@ -24,7 +24,6 @@ import org.mesohub.observation.VariableDictionary;
 
 /** The reading of one column while its values and the other columns are weighed. */
 final class Candidate {
-
   /** The pressure at sea level does not stay below this. */
   private static final double SEA_LEVEL_HPA_MIN = 940;
 

@@ -17,7 +17,6 @@ import org.mesohub.observation.VariableDictionary;
  * @param column the column; of a {@link Basis#NONE} heading, one of its own name
  */
 public record ColumnGuess(Column column, Basis basis) {
-
   public enum Basis {
     /** A label or MesoWest code, as Mesohub's CSV has. */
     EXACT,

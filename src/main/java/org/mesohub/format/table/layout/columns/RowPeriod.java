@@ -84,7 +84,7 @@ public enum RowPeriod {
     if (times.isMonthly(table)) {
       return MONTH.announced(table);
     }
-    boolean hasDates = hasOnlyDates(table, times, table.context().settings().timeFormat());
+    boolean hasDates = hasOnlyDates(table, times);
     if (!hasDates && !isAtMidnights(table, times, values)) {
       boolean maySummarize =
           table.rows().size() >= DATES_MIN
@@ -144,8 +144,8 @@ public enum RowPeriod {
 
   /** Whether the times are dates without a time of day, but for a footer or a few odd cells. */
   @Internal
-  public static boolean hasOnlyDates(Table table, TimeColumns times, String givenFormat) {
-    String format = givenFormat.isEmpty() ? times.format() : givenFormat;
+  public static boolean hasOnlyDates(Table table, TimeColumns times) {
+    String format = times.formatIn(table);
     if (CLOCK_OR_COUNT.matcher(format).find()) {
       return false;
     }
@@ -187,7 +187,7 @@ public enum RowPeriod {
 
   /** Whether the rows have bare dates, and a heading has a period of a day that ends at them. */
   public static boolean endsAtDates(Table table, TimeColumns times, List<Heading> values) {
-    return hasOnlyDates(table, times, table.context().settings().timeFormat())
+    return hasOnlyDates(table, times)
         && values.stream()
             .anyMatch(heading ->
                 ColumnGuess.of(heading, false, false).column().intervalSeconds() == DAY.seconds);

@@ -143,11 +143,6 @@ public final class WeewxColumns {
     };
   }
 
-  /** See {@link Proposals#orRunning}. */
-  public static Column continued(String name, Column known, Column former, Proposals proposals) {
-    return proposals.orRunning(name, known, former);
-  }
-
   /** Gives rain and extremes the interval of their archive record. A loop packet has none. */
   public static Column over(Column column, String minutes) {
     return (column.variable().equals(PlainNames.PRECIPITATION)

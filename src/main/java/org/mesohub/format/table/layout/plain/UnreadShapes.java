@@ -46,7 +46,7 @@ final class UnreadShapes {
               && table.headings().stream()
                   .filter(one -> !NUMBERED.matcher(one.key()).matches())
                   .noneMatch(one -> TableShape.namesVariable(one.text()))
-              && RowPeriod.hasOnlyDates(table, times, table.context().settings().timeFormat())
+              && RowPeriod.hasOnlyDates(table, times)
           ? "hour"
           : "";
     }

@@ -24,7 +24,6 @@ import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
-import org.mesohub.format.table.layout.columns.LoneHeading;
 import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.layout.mapped.VariedField;
@@ -180,11 +179,9 @@ public final class WeewxLayout implements TableLayout {
     }
 
     private Column detected(String name, @Nullable Column known) {
-      LoneHeading heading = LoneHeading.of(name);
+      Column named = ColumnGuess.ofName(name).column();
       Column plain =
-          heading.column().unit().equals(HeadingVocabulary.UNKNOWN_UNIT)
-              ? heading.own()
-              : heading.column();
+          named.unit().equals(HeadingVocabulary.UNKNOWN_UNIT) ? ColumnGuess.own(name) : named;
       if (known == null) {
         return plain;
       }
@@ -194,7 +191,7 @@ public final class WeewxLayout implements TableLayout {
               .orElse(known);
       Column former =
           !inArchive.equals(known) && corrections.proposals.isStored(known) ? known : plain;
-      return WeewxColumns.continued(name, inArchive, former, corrections.proposals);
+      return corrections.proposals.orRunning(name, inArchive, former);
     }
 
     private FieldReader newField(Source source) {
