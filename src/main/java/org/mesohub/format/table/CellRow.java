@@ -15,9 +15,8 @@ import org.mesohub.observation.Timestamps;
 
 /** The cells of one row of a format that separates them itself. It is reused for each row. */
 public final class CellRow {
-  private static final long MICROS_PER_SECOND = 1_000_000;
-  private static final long FIRST_MICROS = micros("0001-01-01T00:00:00Z");
-  private static final long LAST_MICROS = micros("9999-12-31T23:59:59Z");
+  private static final long FIRST_MICROS = Timestamps.parse("0001-01-01T00:00:00Z");
+  private static final long LAST_MICROS = Timestamps.parse("9999-12-31T23:59:59Z");
 
   /** The cells with a comma after each, which is how a reject shows its row. */
   private final ByteBuilder bytes = new ByteBuilder(1024);
@@ -26,10 +25,6 @@ public final class CellRow {
   private final TableRow row = new TableRow(new CsvFields());
   private int[] ends = new int[32];
   private int count;
-
-  private static long micros(String instant) {
-    return Instant.parse(instant).getEpochSecond() * MICROS_PER_SECOND;
-  }
 
   /** Adds a cell without a value. */
   public void empty() {
@@ -57,7 +52,7 @@ public final class CellRow {
   public void time(long micros, boolean utc) {
     if (micros < FIRST_MICROS || micros > LAST_MICROS) {
       // The table rejects the row.
-      text(LocalDateTime.ofEpochSecond(micros / MICROS_PER_SECOND, 0, ZoneOffset.UTC) + "Z");
+      text(LocalDateTime.ofEpochSecond(micros / 1_000_000, 0, ZoneOffset.UTC) + "Z");
       return;
     }
     byte[] room = bytes.reserve(Timestamps.BYTES_MAX);

@@ -118,8 +118,8 @@ final class ObservationSection implements TableSection {
         context.rejectCell(row, "a cell after the last column has no heading");
       }
       repeated.observe(micros);
-      offsetMicros = plan.time.shownMicros() - micros;
-      hasShortYear = plan.time.hasShortYear();
+      offsetMicros = plan.time.parsed.shownMicros - micros;
+      hasShortYear = plan.time.parsed.hasShortYear;
       write(row, micros);
       return null;
     }
@@ -128,7 +128,7 @@ final class ObservationSection implements TableSection {
       return plan.time.error;
     }
     String series = stationOf(row) + " " + row.cell(plan.variableIndex);
-    repeated.hold(series, overlap, row, plan.time.shownMicros(), plan.time.error);
+    repeated.hold(series, overlap, row, plan.time.parsed.shownMicros, plan.time.error);
     return null;
   }
 

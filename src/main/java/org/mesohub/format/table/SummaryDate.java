@@ -11,7 +11,7 @@ public record SummaryDate(TimeField time) implements FieldReader {
     // A long table's rows are written after the next time has been read.
     if (time.read(row) != Timestamps.INVALID) {
       int values = out.values;
-      LocalDate date = LocalDate.ofEpochDay(Day.epochDayOf(time.shownMicros()));
+      Day date = Day.of(time.parsed.shownMicros);
       out.text(out.slot(Day.TABLE_DATE), Day.TABLE_DATE.variable(), date.toString());
       out.values = values;
     }

@@ -1,5 +1,6 @@
 package org.mesohub.format.table;
 
+import java.util.Objects;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -33,8 +34,11 @@ final class TableZone {
   private final TableContext context;
   private final @Nullable ZoneId given;
   private final @Nullable ZoneId stated;
-  private @Nullable ZoneId zone;
-  private @Nullable LocalTimeResolver resolver;
+
+  /** UTC if nobody states it. */
+  private final ZoneId zone;
+
+  private final LocalTimeResolver resolver;
   private boolean assumed;
   private boolean sawLocal;
   private boolean agreed;
@@ -62,7 +66,8 @@ final class TableZone {
               .formatted(name(given), name(stated)),
           PutCode.ZONE_CONTRADICTED.of(name(given), name(stated)));
     }
-    use(stated == null ? given : stated);
+    this.zone = stated != null ? stated : Objects.requireNonNullElse(given, ZoneOffset.UTC);
+    this.resolver = new LocalTimeResolver(zone);
   }
 
   private static boolean isSame(ZoneId a, ZoneId b) {
@@ -73,27 +78,19 @@ final class TableZone {
     return zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId();
   }
 
-  private void use(@Nullable ZoneId local) {
-    zone = local;
-    resolver = local == null ? null : new LocalTimeResolver(local);
-  }
-
   /** Reads local times as UTC, with a warning, if nobody states their zone. */
   void assumeUtc() {
-    if (zone == null) {
-      assumed = true;
-      use(ZoneOffset.UTC);
-    }
+    assumed = given == null && stated == null;
   }
 
   boolean isKnown() {
-    return zone != null;
+    return given != null || stated != null || assumed;
   }
 
   /** What the zone's clocks show at an instant. */
   LocalDateTime clock(long micros) {
     return LocalDateTime.ofInstant(
-        Instant.ofEpochSecond(Math.floorDiv(micros, SECOND)), zone == null ? ZoneOffset.UTC : zone);
+        Instant.ofEpochSecond(Math.floorDiv(micros, SECOND)), zone);
   }
 
   /** The instant of a time whose text is given for messages; else {@link Timestamps#INVALID}. */
@@ -102,11 +99,8 @@ final class TableZone {
     if (time.offsetSeconds == ClockTime.NO_OFFSET || time.offsetSeconds == ZoneNames.AMBIGUOUS) {
       return ofLocal(time, b, from, to);
     }
-    long micros = time.shownMicros - time.offsetSeconds * SECOND;
-    if (!TimeRange.ALL.contains(micros)) {
-      return outOfRange(b, from, to);
-    }
-    if (given != null && !agreed) {
+    long micros = checked(time.shownMicros - time.offsetSeconds * SECOND, b, from, to);
+    if (micros != Timestamps.INVALID && given != null && !agreed) {
       ZoneOffset offset = ZoneOffset.ofTotalSeconds(time.offsetSeconds);
       agreed = given.getRules().getOffset(Instant.ofEpochSecond(micros / SECOND)).equals(offset);
       contradicting = offset;
@@ -115,12 +109,10 @@ final class TableZone {
   }
 
   private long ofLocal(ClockTime time, byte[] b, int from, int to) {
-    if (!TimeRange.ALL.contains(time.shownMicros)) {
-      return outOfRange(b, from, to);
+    if (checked(time.shownMicros, b, from, to) == Timestamps.INVALID) {
+      return Timestamps.INVALID;
     }
-    if (resolver == null
-        || zone == null
-        || (assumed && time.offsetSeconds == ZoneNames.AMBIGUOUS)) {
+    if (!isKnown()        || (assumed && time.offsetSeconds == ZoneNames.AMBIGUOUS)) {
       throw FormatException.asking(NO_ZONE, QUESTION);
     }
     sawLocal = true;
@@ -128,22 +120,23 @@ final class TableZone {
       Instant about = Instant.ofEpochSecond(time.shownMicros / SECOND);
       long utc =
           time.shownMicros - zone.getRules().getStandardOffset(about).getTotalSeconds() * SECOND;
-      return TimeRange.ALL.contains(utc) ? utc : outOfRange(b, from, to);
+      return checked(utc, b, from, to);
     }
     long micros = resolver.toUtc(time.shownMicros, b, from, to);
     if (micros == Timestamps.INVALID) {
       error = resolver.error;
+      long shown = Math.floorDiv(time.shownMicros, SECOND);
       ZoneOffsetTransition change =
-          zone.getRules()
-              .getTransition(
-                  LocalDateTime.ofEpochSecond(
-                      Math.floorDiv(time.shownMicros, SECOND), 0, ZoneOffset.UTC));
+          zone.getRules().getTransition(LocalDateTime.ofEpochSecond(shown, 0, ZoneOffset.UTC));
       overlap = change != null && change.isOverlap() ? change : null;
     }
     return micros;
   }
 
-  private long outOfRange(byte[] b, int from, int to) {
+  private long checked(long micros, byte[] b, int from, int to) {
+    if (TimeRange.ALL.contains(micros)) {
+      return micros;
+    }
     error = "time " + FieldText.quote(b, from, to) + " is not within 1800 to 2199";
     return Timestamps.INVALID;
   }

@@ -44,7 +44,6 @@ public final class TimeField {
   private final TableContext context;
   private final int[] indexes;
   private final TimeJoiner joiner;
-  private final ClockTime parsed = new ClockTime();
   private final TimeSyntax syntax;
   final boolean hasLocalTimes;
   private final boolean hasBareDates;
@@ -66,6 +65,9 @@ public final class TimeField {
   private @Nullable Question formatQuestion;
   private String orderNote = "";
   final TableZone zone;
+
+  /** Of the row read last. */
+  final ClockTime parsed = new ClockTime();
 
   /** Why the last time was invalid. */
   String error = "";
@@ -137,7 +139,7 @@ public final class TimeField {
         formatQuestion = new TimeFormats(texts, context.yearMax()).withProposal(formatQuestion);
       }
     } else {
-      syntax = DigitTimeSyntax.of(format, PatternTimeSyntax.of(format, context.yearMax()));
+      syntax = PatternTimeSyntax.of(format, context.yearMax());
       hasLocalTimes = texts.stream().limit(1).anyMatch(this::isLocal);
       if (isRemembered) {
         checkOrder(texts, format);
@@ -160,12 +162,10 @@ public final class TimeField {
   }
 
   private static boolean readsAny(Table table, int[] indexes, String format) {
-    TimeSyntax tried =
-        DigitTimeSyntax.of(format, PatternTimeSyntax.of(format, table.context().yearMax()));
+    TimeSyntax tried = PatternTimeSyntax.of(format, table.context().yearMax());
     return table.rows().stream()
         .map(new TimeJoiner(table, indexes, format)::text)
-        .map(text -> text.getBytes(StandardCharsets.UTF_8))
-        .anyMatch(b -> b.length > 0 && tried.parse(b, 0, b.length, new ClockTime()));
+        .anyMatch(text -> tried.parse(text, new ClockTime()));
   }
 
   /** Asks if the dates point to another order of day and month than a remembered format has. */
@@ -237,8 +237,7 @@ public final class TimeField {
   }
 
   private boolean parse(String text) {
-    byte[] b = text.getBytes(StandardCharsets.UTF_8);
-    return b.length > 0 && syntax.parse(b, 0, b.length, parsed);
+    return syntax.parse(text, parsed);
   }
 
   private @Nullable DateOrder order(TimeSample sample, @Nullable DateOrder usual) {
@@ -331,7 +330,7 @@ public final class TimeField {
 
   /** Reads the local times before a year at another offset. */
   public void before(int year, ZoneOffset offset) {
-    formerUntilMicros = LocalDate.of(year, 1, 1).toEpochDay() * Day.MICROS;
+    formerUntilMicros = ClockTime.date(year, 1, 1);
     formerOffsetSeconds = offset.getTotalSeconds();
   }
 
@@ -421,16 +420,6 @@ public final class TimeField {
   /** The time under which a row of this instant is stored. */
   long stamp(long micros) {
     return micros + shiftMicros;
-  }
-
-  /** What the clock showed in the row read last. */
-  long shownMicros() {
-    return parsed.shownMicros;
-  }
-
-  /** Whether the row read last has a year of two digits. */
-  boolean hasShortYear() {
-    return parsed.hasShortYear;
   }
 
   private void checkOneYear(TableRow row) {

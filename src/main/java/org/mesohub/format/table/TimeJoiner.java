@@ -1,5 +1,6 @@
 package org.mesohub.format.table;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -26,19 +27,14 @@ public final class TimeJoiner {
   private final int[] indexes;
   private final boolean clockFollows;
 
-  /** Whether the last column has periods such as 12:00-13:00, which look like an offset. */
-  private final boolean endsInPeriod;
-
   /** The first of the columns that hold the time of day as bare numbers. */
   private final int firstClockPart;
 
   /** The digits of that column with its leading zeros: 4 if 30 is 00:30, and 6 with seconds. */
   private final int clockDigits;
 
-  /**
-   * Makes a clock of the last column, if that counts the hours or minutes of the day; else null.
-   */
-  private final @Nullable UnaryOperator<String> countedClock;
+  /** Makes a clock of the last column, if that has periods or counts hours or minutes. */
+  private final @Nullable UnaryOperator<String> toClock;
 
   /**
    * @param format of the joined text; if it is empty or only that of a date, a time of day in bare
@@ -51,19 +47,13 @@ public final class TimeJoiner {
         indexes.length > 1 && table.isMostly(indexes[1], cell -> Character.isDigit(cell.charAt(0)));
     int dateParts = dateParts(table, indexes, format);
     int last = indexes.length - 1;
-    this.endsInPeriod =
-        last > 0
-            && table.values(indexes[last]).stream()
-                    .filter(cell -> cell.indexOf('-') > 0 && PERIOD.matcher(cell).matches())
-                    .map(TimeJoiner::endOf)
-                    .distinct()
-                    .count()
-                > 2;
     List<String> counts = asClock && last == dateParts ? table.values(indexes[last]) : List.of();
-    this.countedClock =
+    UnaryOperator<String> countedClock =
         HourCells.areDecimal(counts)
             ? HourCells::clock
             : HourCells.areMinutesOfDay(counts) ? HourCells::clockOfMinutes : null;
+    boolean hasPeriods = last > 0 && arePeriods(table.values(indexes[last]));
+    this.toClock = countedClock == null && hasPeriods ? TimeJoiner::endOf : countedClock;
     List<String> clock =
         asClock && countedClock == null && dateParts < indexes.length
             ? table.values(indexes[dateParts])
@@ -85,6 +75,13 @@ public final class TimeJoiner {
     return isSplit || (!format.isEmpty() && indexes.length > ofFormat) ? ofFormat : 1;
   }
 
+  /** Such as 12:00-13:00, which look like a time with an offset. */
+  private static boolean arePeriods(List<String> cells) {
+    Stream<String> periods =
+        cells.stream().filter(cell -> cell.indexOf('-') > 0 && PERIOD.matcher(cell).matches());
+    return periods.map(TimeJoiner::endOf).distinct().count() > 2;
+  }
+
   private static String endOf(String period) {
     return period.substring(period.indexOf('-') + 1).strip().replaceFirst("^0?0:00$", "24:00");
   }
@@ -101,8 +98,7 @@ public final class TimeJoiner {
     for (int i = 0; i < indexes.length; i++) {
       int length = fields.end(indexes[i]) - fields.start(indexes[i]);
       if (firstClockPart != NONE
-          || countedClock != null
-          || endsInPeriod
+          || toClock != null
           || length == 0
           || length > CELL_BYTES_MAX) {
         return 0;
@@ -131,10 +127,8 @@ public final class TimeJoiner {
         continue;
       }
       text.append(i == 0 ? "" : i > firstClockPart ? ":" : " ");
-      if (countedClock != null && i == indexes.length - 1) {
-        text.append(countedClock.apply(cell));
-      } else if (endsInPeriod && i == indexes.length - 1) {
-        text.append(endOf(cell));
+      if (toClock != null && i == indexes.length - 1) {
+        text.append(toClock.apply(cell));
       } else if (i >= firstClockPart) {
         int digits = i == firstClockPart ? clockDigits : 2;
         text.append("0".repeat(Math.max(0, digits - cell.length()))).append(cell);

@@ -12,6 +12,7 @@ public final class ClockTime {
   public static final int NO_OFFSET = Integer.MIN_VALUE;
 
   static final long SECOND = 1_000_000L;
+  static final long MINUTE = 60 * SECOND;
 
   /** The date and time as if they were UTC, microseconds since 1970. */
   public long shownMicros;
@@ -39,7 +40,7 @@ public final class ClockTime {
   }
 
   /** Microseconds since midnight, or -1. 24:00 is the midnight that ends the day. */
-  public static long clock(long hour, long minute, long second, long micros) {
+  static long clock(long hour, long minute, long second, long micros) {
     if ((hour | minute | second | micros) < 0 || hour > 24 || minute > 59 || second > 59) {
       return -1;
     }

@@ -26,7 +26,6 @@ public final class PatternTimeSyntax implements TimeSyntax {
   private static final Pattern TOKEN = Pattern.compile("'[^']*'|[yu]+");
   private static final Pattern TRAILING_ZONE = Pattern.compile(" ?(?:[ZXxOz]+|'Z')$");
   private static final Pattern MONTHLY = Pattern.compile("\\W*(?:y+\\W*M+|M+\\W*y+)\\W*");
-  private static final long MINUTE = 60 * ClockTime.SECOND;
   private static final String ANY_DATE = "1970-01-01";
 
   private final String pattern;
@@ -42,7 +41,7 @@ public final class PatternTimeSyntax implements TimeSyntax {
   private final boolean endsInHourMinute;
   private final TimeScanner rest = new TimeScanner(false);
 
-  private PatternTimeSyntax(String pattern, int yearMax) {
+  PatternTimeSyntax(String pattern, int yearMax) {
     this.pattern = pattern;
     this.year = TimeFormats.statesYear(pattern) ? pattern.substring(0, 5) : "";
     String local =
@@ -71,7 +70,7 @@ public final class PatternTimeSyntax implements TimeSyntax {
     }
     try {
       return CountedTimeSyntax.named(format)
-          .orElseGet(() -> new PatternTimeSyntax(format, yearMax));
+          .orElseGet(() -> DigitTimeSyntax.of(format, new PatternTimeSyntax(format, yearMax)));
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw invalid(format, "is invalid");
     }
@@ -206,7 +205,7 @@ public final class PatternTimeSyntax implements TimeSyntax {
     long next = ClockTime.date(year + month / 12, month % 12 + 1, 1);
     return ClockTime.date(year, month, 1) == Timestamps.INVALID || next == Timestamps.INVALID
         ? Timestamps.INVALID
-        : next - MINUTE;
+        : next - ClockTime.MINUTE;
   }
 
   private static long date(TemporalAccessor fields) {

@@ -89,17 +89,17 @@ public record TimeFormats(List<String> texts, int yearMax) {
   private long[] read(String format) {
     TimeSyntax syntax = PatternTimeSyntax.of(format, yearMax);
     var time = new ClockTime();
+    boolean isCompact = format.chars().allMatch(Character::isLetter);
     return texts.stream()
-        .map(text -> text.getBytes(StandardCharsets.UTF_8))
-        .filter(b -> !format.chars().allMatch(Character::isLetter) || digits(b) == format.length())
-        .mapToLong(b -> syntax.parse(b, 0, b.length, time) ? time.shownMicros : Timestamps.INVALID)
+        .filter(text -> !isCompact || digits(text) == format.length())
+        .mapToLong(text -> syntax.parse(text, time) ? time.shownMicros : Timestamps.INVALID)
         .filter(
             micros -> TimeRange.ALL.contains(micros) && micros < ClockTime.date(yearMax + 1, 1, 1))
         .sorted()
         .toArray();
   }
 
-  private static long digits(byte[] b) {
-    return IntStream.range(0, b.length).takeWhile(i -> Character.isDigit(b[i])).count();
+  private static long digits(String text) {
+    return text.chars().takeWhile(Character::isDigit).count();
   }
 }

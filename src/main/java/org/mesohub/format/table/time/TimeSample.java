@@ -77,11 +77,9 @@ public final class TimeSample {
   @Internal
   public static @Nullable Instant instant(String text, int yearMax) {
     var time = new ClockTime();
-    byte[] b = text.getBytes(StandardCharsets.UTF_8);
     TimeSyntax syntax =
         isEpoch(text) ? epochSyntax(text) : new CommonTimeSyntax(null, yearMax, false);
-    return b.length > 0
-            && syntax.parse(b, 0, b.length, time)
+    return syntax.parse(text, time)
             && time.offsetSeconds > ZoneNames.AMBIGUOUS
         ? Instant.ofEpochSecond(time.shownMicros / ClockTime.SECOND - time.offsetSeconds)
         : null;

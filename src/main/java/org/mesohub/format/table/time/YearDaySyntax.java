@@ -17,7 +17,6 @@ final class YearDaySyntax implements TimeSyntax {
   private static final Pattern FORM =
       Pattern.compile("([12][0-9]{3}) ([0-9]{1,3}(?:\\.[0-9]*)?)(?: ([01]?[0-9]|2[0-4]))?");
   private static final double ROUNDING_DAYS_MAX = 0.01;
-  private static final long MINUTE = 60 * ClockTime.SECOND;
 
   @Override
   public boolean parse(byte[] b, int from, int to, ClockTime out) {
@@ -35,7 +34,7 @@ final class YearDaySyntax implements TimeSyntax {
       days -= error;
     }
     long first = ClockTime.date(year, 1, 1);
-    out.shownMicros = first + Math.round(days * Day.MICROS / MINUTE) * MINUTE;
+    out.shownMicros = first + Math.round(days * Day.MICROS / ClockTime.MINUTE) * ClockTime.MINUTE;
     out.offsetSeconds = ClockTime.NO_OFFSET;
     out.hasShortYear = false;
     return first != Timestamps.INVALID && days >= 0 && days <= Year.of(year).length();

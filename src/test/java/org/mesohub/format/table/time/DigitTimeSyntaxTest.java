@@ -1,4 +1,4 @@
-package org.mesohub.format.table;
+package org.mesohub.format.table.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,9 +7,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.mesohub.format.table.time.ClockTime;
-import org.mesohub.format.table.time.PatternTimeSyntax;
-import org.mesohub.format.table.time.TimeSyntax;
 
 class DigitTimeSyntaxTest {
   @Test
@@ -24,7 +21,7 @@ class DigitTimeSyntaxTest {
                     "M/d/yyyy H:mm:ss", "1/31/1988 4:00:00",
                     "yyyy/MM/dd HHmm' UTC'", "2021/01/01 0100 UTC"))
             .entrySet()) {
-      TimeSyntax full = PatternTimeSyntax.of(example.getKey(), 2030);
+      TimeSyntax full = new PatternTimeSyntax(example.getKey(), 2030);
       TimeSyntax fast = DigitTimeSyntax.of(example.getKey(), full);
       assertThat(fast).isNotSameAs(full);
       assertThat(read(fast, example.getValue())).as(example.getKey()).isNotEmpty();

@@ -1,11 +1,9 @@
-package org.mesohub.format.table;
+package org.mesohub.format.table.time;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.mesohub.format.table.time.ClockTime;
-import org.mesohub.format.table.time.TimeSyntax;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Timestamps;
 
@@ -17,12 +15,15 @@ final class DigitTimeSyntax implements TimeSyntax {
   private static final Pattern TOKEN =
       Pattern.compile("yyyy|MM?|dd?|HH?|mm|ss|'[A-Za-z ]+'|[-/.: ]");
 
+  /**
+   * A number, or else a literal character.
+   *
+   * @param field a position in {@link #LETTERS}; -1 for a literal
+   */
+  private record Step(int field, int digitsMin, char literal) {}
+
   private final TimeSyntax full;
-
-  /** A literal's byte, or the complement of a position in {@link #LETTERS}. */
-  private final int[] steps;
-
-  private final int[] digitsMin;
+  private final Step[] steps;
   private final int[] values = new int[LETTERS.length()];
 
   /** The last date as yyyyMMdd, and its start; most rows repeat it. */
@@ -30,16 +31,14 @@ final class DigitTimeSyntax implements TimeSyntax {
 
   private long date;
 
-  private DigitTimeSyntax(TimeSyntax full, List<Integer> steps, List<Integer> digitsMin) {
+  private DigitTimeSyntax(TimeSyntax full, List<Step> steps) {
     this.full = full;
-    this.steps = steps.stream().mapToInt(Integer::intValue).toArray();
-    this.digitsMin = digitsMin.stream().mapToInt(Integer::intValue).toArray();
+    this.steps = steps.toArray(Step[]::new);
   }
 
   /** The full syntax itself if the pattern has other parts. */
   static TimeSyntax of(String pattern, TimeSyntax full) {
-    List<Integer> steps = new ArrayList<>();
-    List<Integer> digitsMin = new ArrayList<>();
+    List<Step> steps = new ArrayList<>();
     Matcher token = TOKEN.matcher(pattern);
     for (int at = 0; at < pattern.length(); at = token.end()) {
       if (!token.region(at, pattern.length()).lookingAt()) {
@@ -48,17 +47,15 @@ final class DigitTimeSyntax implements TimeSyntax {
       int field = LETTERS.indexOf(pattern.charAt(at));
       if (field < 0) {
         for (char literal : token.group().replace("'", "").toCharArray()) {
-          steps.add((int) literal);
-          digitsMin.add(0);
+          steps.add(new Step(-1, 0, literal));
         }
-      } else if (steps.contains(~field) || (token.end() - at == 1 && isLetter(pattern, at + 1))) {
+      } else if (steps.stream().anyMatch(step -> step.field == field) || (token.end() - at == 1 && isLetter(pattern, at + 1))) {
         return full;
       } else {
-        steps.add(~field);
-        digitsMin.add(token.end() - at);
+        steps.add(new Step(field, token.end() - at, ' '));
       }
     }
-    return pattern.endsWith("'Z'") ? full : new DigitTimeSyntax(full, steps, digitsMin);
+    return pattern.endsWith("'Z'") ? full : new DigitTimeSyntax(full, steps);
   }
 
   private static boolean isLetter(String pattern, int at) {
@@ -72,23 +69,23 @@ final class DigitTimeSyntax implements TimeSyntax {
 
   private boolean scan(byte[] b, int from, int to) {
     int at = from;
-    for (int i = 0; i < steps.length; i++) {
-      if (steps[i] >= 0) {
-        if (at == to || b[at++] != steps[i]) {
+    for (Step step : steps) {
+      if (step.field < 0) {
+        if (at == to || b[at++] != step.literal) {
           return false;
         }
         continue;
       }
       int start = at;
-      int end = Math.min(to, at + Math.max(2, digitsMin[i]));
+      int end = Math.min(to, at + Math.max(2, step.digitsMin));
       int value = 0;
       while (at < end && b[at] >= '0' && b[at] <= '9') {
         value = 10 * value + b[at++] - '0';
       }
-      if (at - start < digitsMin[i]) {
+      if (at - start < step.digitsMin) {
         return false;
       }
-      values[~steps[i]] = value;
+      values[step.field] = value;
     }
     return at == to;
   }
