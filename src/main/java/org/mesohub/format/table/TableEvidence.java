@@ -1,5 +1,6 @@
 package org.mesohub.format.table;
 
+import java.util.function.Function;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -89,22 +90,35 @@ public final class TableEvidence {
 
     void add(double value) {
       values.add(value);
-      if (overlap != null && station == firstJoined && instant != Timestamps.INVALID) {
+      if (station < 0) {
+        return;
+      }
+      StationSelector of = joined[station];
+      if (overlap != null && of != null && station == firstJoined) {
         overlap.add(instant, value);
       }
-      if (joins.length > 0 && station >= 0 && instant != Timestamps.INVALID) {
+      if (joins.length > 0 && of != null) {
         if (joins[station] == null) {
-          joins[station] = new Join();
+          joins[station] = new Join(micros -> storedBefore(of, micros));
         }
         joins[station].add(instant, value);
       }
-      if (sunlight != null && station >= 0) {
+      if (sunlight != null) {
         sunlight.add(station, clock, value);
       }
-      if (steps != null && station >= 0) {
+      if (steps != null) {
         steps.add(station, clock, value);
         replacements.add(number * Steps.STATIONS_MAX + station, clock, value);
       }
+    }
+
+    private List<Sample> storedBefore(StationSelector of, long micros) {
+      Answers answers = table.context().options().answers();
+      return answers.valuesBefore(of.network(), of.station(), reading.column(), micros);
+    }
+
+    private ValueCheck check() {
+      return new ValueCheck(reading, values, clocks.days());
     }
   }
 
@@ -127,9 +141,7 @@ public final class TableEvidence {
   private int station = -1;
 
   private long clock;
-
-  /** Of the current row; invalid if it is not compared with stored values. */
-  private long instant = Timestamps.INVALID;
+  private long instant;
 
   /** By slot, the stations whose values are compared with stored ones. */
   private final @Nullable StationSelector[] joined = new StationSelector[Steps.STATIONS_MAX];
@@ -194,7 +206,7 @@ public final class TableEvidence {
       joined[station] = key.get();
       firstJoined = joinedCount++ == 0 ? station : firstJoined;
     }
-    instant = station >= 0 && joined[station] != null ? micros : Timestamps.INVALID;
+    instant = micros;
   }
 
   /**
@@ -218,8 +230,9 @@ public final class TableEvidence {
     Predicate<Column> isStored =
         column ->
             plan.series.stream().anyMatch(one -> isStored(plan.network, one.station(), column));
-    if (isGuessed(plan)) {
-      judgeRows(rejected.finding());
+    Finding ofRows = isGuessed(plan) ? rejected.finding() : null;
+    if (ofRows != null) {
+      report(ofRows, ofRows.question("", ofRows.reason(), timeLine), false);
     }
     judgeTimes(replacements.finding());
     judgeTimes(clocks.misread(plan.variableIndex >= 0));
@@ -294,12 +307,6 @@ public final class TableEvidence {
         && options.hints().settings().contextBytes() == 0;
   }
 
-  private void judgeRows(@Nullable Finding finding) {
-    if (finding != null) {
-      report(finding, finding.question("", finding.reason(), timeLine), false);
-    }
-  }
-
   /**
    * Judges rows that are stored as readings, but may be daily summaries. Midnights that the cells
    * spell out are only doubted, unless the table has amounts, which need a period.
@@ -330,41 +337,24 @@ public final class TableEvidence {
   }
 
   private void judgeColumns(Predicate<Column> isStored) {
-    List<ValueCheck> checks = new ArrayList<>();
-    // Empty where several stations have a column each.
-    Map<Column, Optional<ValueCheck>> byColumn = new HashMap<>();
+    Map<Column, List<Watch>> alone = new LinkedHashMap<>();
     for (Watch watch : watches) {
-      var check = new ValueCheck(watch.reading, watch.values, clocks.days());
-      checks.add(check);
-      byColumn.merge(bare(watch.reading.column()), Optional.of(check), (a, b) -> Optional.empty());
+      alone.computeIfAbsent(bare(watch.reading.column()), _ -> new ArrayList<>()).add(watch);
     }
-    List<Steps> sole = new ArrayList<>();
+    // Several stations may have a column each.
+    alone.values().removeIf(equal -> equal.size() > 1);
+    double celsius =
+        watches.stream()
+            .filter(one -> one.reading.column().variable().startsWith("air_temperature"))
+            .mapToDouble(one -> one.check().quantile(0.5, "Cel"))
+            .filter(Double::isFinite)
+            .average()
+            .orElse(Double.NaN);
     for (Watch watch : watches) {
-      if (watch.steps != null
-          && byColumn.getOrDefault(bare(watch.reading.column()), Optional.empty()).isPresent()) {
-        sole.add(watch.steps);
-      }
-    }
-    for (Watch watch : watches) {
-      Finding finding = watch.steps == null ? null : watch.steps.finding(watch.reading);
-      for (int i = 0; finding == null && watch.steps != null && i < sole.size(); i++) {
-        finding = watch.steps.beside(watch.reading, sole.get(i));
-      }
-      if (finding == null) {
-        Column own = bare(watch.reading.column());
-        finding =
-            checks
-                .get(watch.number)
-                .finding(
-                    watch.statesUnit,
-                    other ->
-                        byColumn
-                            .getOrDefault(own.withVariable(other), Optional.empty())
-                            .orElse(null));
-      }
+      Finding finding = misreading(watch, alone);
       if (finding == null || !finding.isDecisive()) {
         finding =
-            (watch.sunlight == null ? changedUnit(watch) : darkness(watch, watch.sunlight, checks))
+            (watch.sunlight == null ? changedUnit(watch) : darkness(watch, watch.sunlight, celsius))
                 .orElse(finding);
       }
       finding = replacement(watch).orElse(finding);
@@ -381,17 +371,31 @@ public final class TableEvidence {
     }
   }
 
+  /** What a column's values say against its reading, also beside the table's other variables. */
+  private static @Nullable Finding misreading(Watch watch, Map<Column, List<Watch>> alone) {
+    Finding finding = watch.steps == null ? null : watch.steps.finding(watch.reading);
+    for (List<Watch> other : alone.values()) {
+      if (finding == null && watch.steps != null) {
+        finding = watch.steps.beside(watch.reading, other.getFirst().steps);
+      }
+    }
+    Function<String, @Nullable ValueCheck> neighbours =
+        variable -> {
+          List<Watch> other = alone.get(bare(watch.reading.column()).withVariable(variable));
+          return other == null ? null : other.getFirst().check();
+        };
+    return finding == null ? watch.check().finding(watch.statesUnit, neighbours) : finding;
+  }
+
   /** What says that a column is no longer in the unit that somebody has given it. */
   private Optional<Finding> changedUnit(Watch watch) {
     if ((watch.joins.length == 0 && watch.steps == null) || watch.statesUnit.getAsBoolean()) {
       return Optional.empty();
     }
     Finding finding = watch.steps == null ? null : watch.steps.otherUnit(watch.reading);
-    for (int slot = 0; finding == null && slot < watch.joins.length; slot++) {
-      Join join = watch.joins[slot];
-      StationSelector of = joined[slot];
-      if (join != null && of != null) {
-        finding = join.finding(watch.reading, micros -> storedBefore(of, watch, micros));
+    for (Join join : watch.joins) {
+      if (finding == null && join != null) {
+        finding = join.finding(watch.reading);
       }
     }
     return Optional.ofNullable(finding);
@@ -401,37 +405,20 @@ public final class TableEvidence {
     StationSelector of = joined[firstJoined];
     return watch.overlap == null || of == null
         ? Optional.empty()
-        : Optional.ofNullable(watch.overlap.finding(micros -> storedBefore(of, watch, micros)));
+        : Optional.ofNullable(watch.overlap.finding(micros -> watch.storedBefore(of, micros)));
   }
 
   /** A sensor in the shade is asked about once: its later files continue the stored values. */
-  private Optional<Finding> darkness(Watch watch, Sunlight sunlight, List<ValueCheck> checks) {
-    double celsius =
-        watches.stream()
-            .filter(one -> one.reading.column().variable().startsWith("air_temperature"))
-            .mapToDouble(one -> checks.get(one.number).quantile(0.5, "Cel"))
-            .filter(Double::isFinite)
-            .average()
-            .orElse(Double.NaN);
+  private Optional<Finding> darkness(Watch watch, Sunlight sunlight, double celsius) {
     Finding finding = sunlight.finding(watch.reading, watch.values, celsius, clocks);
     if (finding == null) {
       return Optional.empty();
     }
-    boolean isSettled = watch.statesUnit.getAsBoolean();
-    for (int slot = 0; !isSettled && slot < watch.joins.length; slot++) {
-      Join join = watch.joins[slot];
-      StationSelector of = joined[slot];
-      isSettled =
-          join != null
-              && of != null
-              && Sunlight.continues(storedBefore(of, watch, join.firstMicros()), watch.values);
-    }
+    boolean isSettled =
+        watch.statesUnit.getAsBoolean()
+            || Arrays.stream(watch.joins)
+                .anyMatch(join -> join != null && Sunlight.continues(join.stored(), watch.values));
     return Optional.of(isSettled ? finding.asDoubt() : finding);
-  }
-
-  private List<Sample> storedBefore(StationSelector of, Watch watch, long micros) {
-    Answers answers = table.context().options().answers();
-    return answers.valuesBefore(of.network(), of.station(), watch.reading.column(), micros);
   }
 
   /**
@@ -454,35 +441,36 @@ public final class TableEvidence {
   }
 
   private void report(Finding finding, Question question, boolean isStated) {
-    SensorRecord recorded = table.context().columns.record(question.column());
-    if (isStated
-        && finding.isDecisive()
-        && recorded != null
-        && (finding.showsChange() || isUnconfirmed(recorded))) {
-      String proposal = recorded.isProvisional() ? question.proposal() : "";
-      Notice reason =
-          recorded.isProvisional() ? question.notice() : PutCode.RECORD_UNFIT.of(question.notice());
-      report(
-          finding,
-          Question.ofColumn(question.column(), reason, proposal, question.choices()),
-          false);
-    } else if (isStated && finding.isDecisive() && table.context().recall().reopens(question)) {
-      Notice reason = PutCode.REMEMBERED_ANSWER_UNFIT.of(question.notice());
-      report(
-          finding,
-          Question.ofColumn(question.column(), reason, question.proposal(), question.choices()),
-          false);
-    } else if (isStated) {
+    Question asked = isStated ? reopened(finding, question) : question;
+    if (asked == null) {
       table.context().sink().contradicted(question);
       String remedy = finding.proposes() ? " with " + question.describe(question.proposal()) : "";
       table.warn(PutCode.STATED_READING_DOUBTED.of(question.notice(), remedy));
-    } else {
-      if (finding.isDecisive() || !questions.containsKey(question.column())) {
-        questions.put(question.column(), question);
-      }
-      isContradicted |= finding.isDecisive();
-      showsChange |= finding.showsChange();
+      return;
     }
+    if (finding.isDecisive() || !questions.containsKey(asked.column())) {
+      questions.put(asked.column(), asked);
+    }
+    isContradicted |= finding.isDecisive();
+    showsChange |= finding.showsChange();
+  }
+
+  /** The question that reopens a record or a remembered answer; null if the reading stands. */
+  private @Nullable Question reopened(Finding finding, Question question) {
+    if (!finding.isDecisive()) {
+      return null;
+    }
+    SensorRecord recorded = table.context().columns.record(question.column());
+    if (recorded != null && (finding.showsChange() || isUnconfirmed(recorded))) {
+      Notice reason = PutCode.RECORD_UNFIT.of(question.notice());
+      return recorded.isProvisional()
+          ? question
+          : Question.ofColumn(question.column(), reason, "", question.choices());
+    }
+    Notice reason = PutCode.REMEMBERED_ANSWER_UNFIT.of(question.notice());
+    return table.context().recall().reopens(question)
+        ? Question.ofColumn(question.column(), reason, question.proposal(), question.choices())
+        : null;
   }
 
   /** Whether no person has chosen a record in view of values. */

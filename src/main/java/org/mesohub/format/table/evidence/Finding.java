@@ -26,26 +26,8 @@ public record Finding(
     @Nullable Column instead,
     boolean showsChange) {
 
-  Finding(
-      Notice reason,
-      boolean isDecisive,
-      boolean proposes,
-      List<Choice> others,
-      @Nullable Column instead) {
-    this(reason, isDecisive, proposes, others, instead, false);
-  }
-
-  Finding(
-      String reason,
-      boolean isDecisive,
-      boolean proposes,
-      List<Choice> others,
-      @Nullable Column instead) {
-    this(Notice.note(reason), isDecisive, proposes, others, instead);
-  }
-
   Finding(String reason, boolean isDecisive, boolean proposes, List<Choice> others) {
-    this(reason, isDecisive, proposes, others, null);
+    this(Notice.note(reason), isDecisive, proposes, others, null, false);
   }
 
   static Finding doubt(String reason, Choice... others) {
@@ -53,7 +35,7 @@ public record Finding(
   }
 
   static Finding doubt(Notice reason, Choice... others) {
-    return new Finding(reason, false, false, List.of(others), null);
+    return new Finding(reason, false, false, List.of(others), null, false);
   }
 
   static Finding proposal(String reason, boolean isDecisive, Choice... others) {
@@ -66,12 +48,12 @@ public record Finding(
   }
 
   Finding pointingTo(@Nullable Column column) {
-    return new Finding(reason, isDecisive, proposes, others, column);
+    return new Finding(reason, isDecisive, proposes, others, column, false);
   }
 
   /** The same choices without a default, for a reading that values alone must not overrule. */
   public Finding asDoubt() {
-    return new Finding(reason, false, false, others, null);
+    return new Finding(reason, false, false, others, null, false);
   }
 
   /** The question with the reason {@code asked}, whose last choice is {@code kept}. */

@@ -25,6 +25,15 @@ public final class Join {
   /** In the order of time. */
   private final List<Sample> earliest = new ArrayList<>();
 
+  private final LongFunction<List<Sample>> storedBefore;
+
+  /**
+   * @param storedBefore gives the values before a time, in the reading's unit and in order
+   */
+  public Join(LongFunction<List<Sample>> storedBefore) {
+    this.storedBefore = storedBefore;
+  }
+
   /** Whether a column's values change slowly, and may be in either of two units. */
   public static boolean isChecked(Column column) {
     return column.variable().matches("(air|dew_point|soil)_temperature.*")
@@ -42,16 +51,13 @@ public final class Join {
     earliest.sort(Comparator.comparingLong(Sample::micros));
   }
 
-  /** The time of the earliest value, of which there must be one. */
-  public long firstMicros() {
-    return earliest.getFirst().micros();
+  /** The stored values before the earliest one, of which there must be one. */
+  public List<Sample> stored() {
+    return storedBefore.apply(earliest.getFirst().micros());
   }
 
-  /**
-   * @param storedBefore gives the values before a time, in the reading's unit and in order
-   */
-  public @Nullable Finding finding(ColumnReading reading, LongFunction<List<Sample>> storedBefore) {
-    List<Sample> stored = earliest.size() < VALUES ? List.of() : storedBefore.apply(firstMicros());
+  public @Nullable Finding finding(ColumnReading reading) {
+    List<Sample> stored = earliest.size() < VALUES ? List.of() : stored();
     if (stored.size() < VALUES) {
       return null;
     }
@@ -61,7 +67,7 @@ public final class Join {
     double after = median(earliest);
     double step = Math.abs(kelvin(after, unit) - kelvin(before, unit));
     double otherStep = Math.abs(kelvin(after, other) - kelvin(before, unit));
-    boolean isSudden = firstMicros() - stored.getLast().micros() <= SUDDEN_MICROS;
+    boolean isSudden = earliest.getFirst().micros() - stored.getLast().micros() <= SUDDEN_MICROS;
     // Across a gap, weather can cause such a step, so the other unit must fit more closely.
     if (step < STEP_MIN || (isSudden ? 2 : 3) * otherStep > step) {
       return null;

@@ -205,7 +205,7 @@ final class RainSteps extends Steps {
   }
 
   @Override
-  public @Nullable Finding beside(ColumnReading reading, Steps other) {
+  public @Nullable Finding beside(ColumnReading reading, @Nullable Steps other) {
     if (column.variable().equals(AMOUNT)
         && column.intervalSeconds() == 0
         && wetHours <= 3 * wet

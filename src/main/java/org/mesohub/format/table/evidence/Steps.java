@@ -46,7 +46,7 @@ public abstract class Steps {
   abstract void step(Last last, long clock, double value);
 
   /** What the steps of another column of the table say against the reading of this one. */
-  public @Nullable Finding beside(ColumnReading reading, Steps other) {
+  public @Nullable Finding beside(ColumnReading reading, @Nullable Steps other) {
     return null;
   }
 

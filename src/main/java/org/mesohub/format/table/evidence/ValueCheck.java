@@ -170,17 +170,20 @@ public final class ValueCheck {
     if (top > 36) {
       return null;
     }
+    List<Choice> scales =
+        List.of(
+                reading.scaled("10", "tens of degrees"),
+                reading.scaled("22.5", "16 compass points"),
+                reading.scaled("45", "8 compass points"))
+            .subList(0, top > 16 ? 1 : top > 8 ? 2 : 3);
     if (distinct() < DOUBT_VALUES_MIN) {
-      return top > 0 && areWhole() && !reading.isStated() ? stuckCode(top) : null;
+      // A vane that hardly moves does not show how many sectors it has.
+      String reason = "it hardly varies, and %.0f may be the number of a sector".formatted(top);
+      return top > 0 && areWhole() && !reading.isStated()
+          ? new Finding(reason, false, false, scales)
+          : null;
     }
-    Choice other =
-        top > 16
-            ? reading.scaled("10", "tens of degrees")
-            : top > 8
-                ? reading.scaled("22.5", "16 compass points")
-                : areWhole()
-                    ? reading.scaled("45", "8 compass points")
-                    : reading.scaled("57.3", "radians");
+    Choice other = top > 8 || areWhole() ? scales.getLast() : reading.scaled("57.3", "radians");
     String missing =
         codes.length < sorted.length ? "\nmissing " + reading.reference() + " : 88, 99" : "";
     // A trade wind or a stuck vane stays in a narrow sector for weeks.
@@ -191,21 +194,8 @@ public final class ValueCheck {
         isClear,
         isClear,
         List.of(new Choice(other.value() + missing, other.notice())),
-        column);
-  }
-
-  /** A vane that hardly moves does not show how many sectors it has. */
-  private Finding stuckCode(double top) {
-    List<Choice> scales =
-        List.of(
-            reading.scaled("10", "tens of degrees"),
-            reading.scaled("22.5", "16 compass points"),
-            reading.scaled("45", "8 compass points"));
-    return new Finding(
-        "it hardly varies, and %.0f may be the number of a sector".formatted(top),
-        false,
-        false,
-        scales.subList(0, top > 16 ? 1 : top > 8 ? 2 : 3));
+        column,
+        /* showsChange= */ false);
   }
 
   private @Nullable Finding exceeding(@Nullable ValueCheck upper) {
@@ -245,8 +235,7 @@ public final class ValueCheck {
         "its values are too low for sea level",
         isAmple() && !mayBeCyclone,
         !mayBeMercury && !mayBeCyclone,
-        mayBeMercury ? List.of(station, reading.in("mm[Hg]")) : List.of(station),
-        column.withVariable(STATION));
+        mayBeMercury ? List.of(station, reading.in("mm[Hg]")) : List.of(station)).pointingTo(column.withVariable(STATION));
   }
 
   private @Nullable Finding stationPressure(@Nullable ValueCheck elevation) {
