@@ -17,14 +17,12 @@ import org.mesohub.format.text.LineSplitter;
  * records to {@link TableSections}. The result does not depend on how the input arrives.
  */
 public final class DelimitedReader extends LineReader {
-  private static final int DIALECT_LINES = 150;
   private static final int DIALECT_BYTES = 256 << 10;
 
   private final TableContext context;
   private final TableSections sections;
   private final @Nullable LineCutter cutter;
-  private final List<byte[]> firstLines = new ArrayList<>();
-  private final List<Long> firstLineNumbers = new ArrayList<>();
+  private final List<RecordSplitter.Line> firstLines = new ArrayList<>();
   private int firstBytes;
   private @Nullable RecordSplitter records;
   private boolean hasCells;
@@ -88,10 +86,9 @@ public final class DelimitedReader extends LineReader {
       records.line(b, from, to, line);
       return;
     }
-    firstLines.add(Arrays.copyOfRange(b, from, to));
-    firstLineNumbers.add(line);
+    firstLines.add(new RecordSplitter.Line(Arrays.copyOfRange(b, from, to), line));
     firstBytes += to - from;
-    if (firstLines.size() == DIALECT_LINES || firstBytes >= DIALECT_BYTES) {
+    if (firstLines.size() == Dialect.LINES_MAX || firstBytes >= DIALECT_BYTES) {
       records();
     }
   }
@@ -113,22 +110,17 @@ public final class DelimitedReader extends LineReader {
   }
 
   private RecordSplitter records() {
-    RecordSplitter known = records;
-    if (known != null) {
-      return known;
+    if (records == null) {
+      List<byte[]> lines = firstLines.stream().map(line -> withoutCr(line.bytes())).toList();
+      Dialect dialect = Dialect.detect(lines, context.settings().separator());
+      sections.separator = dialect.separator();
+      records = new RecordSplitter(dialect, sections::add);
+      for (RecordSplitter.Line line : firstLines) {
+        records.line(line.bytes(), 0, line.bytes().length, line.number());
+      }
+      firstLines.clear();
     }
-    Dialect dialect =
-        Dialect.detect(
-            firstLines.stream().map(DelimitedReader::withoutCr).toList(),
-            context.settings().separator());
-    sections.separator = dialect.separator();
-    known = new RecordSplitter(dialect, sections::add);
-    records = known;
-    for (int i = 0; i < firstLines.size(); i++) {
-      known.line(firstLines.get(i), 0, firstLines.get(i).length, firstLineNumbers.get(i));
-    }
-    firstLines.clear();
-    return known;
+    return records;
   }
 
   private static byte[] withoutCr(byte[] line) {

@@ -24,7 +24,7 @@ import org.mesohub.format.text.LineSplitter;
  * @param joinsClock whether blanks also separate the date from the time of day in one column
  */
 record Dialect(char separator, int width, boolean joinsClock) {
-  private static final int LINES_MAX = 150;
+  static final int LINES_MAX = 150;
   private static final int CELLS_MAX = 40;
   private static final int CELL_LINES_MAX = 6;
 

@@ -34,9 +34,9 @@ import org.mesohub.observation.notice.PutCode;
  */
 public final class NumberField implements FieldReader {
 
-  /** A number that may be too large or too small for a decimal. */
   private static final Pattern BRACKETED = Pattern.compile("\\([0-9][0-9.,]*\\)");
 
+  /** A number that may be too large or too small for a decimal. */
   private static final Pattern FLOAT =
       Pattern.compile(
           "[-+]?(?:[0-9]++(?:\\.[0-9]*+)?[eE][-+]?[0-9]++|(?=.{19})[0-9]++(?:\\.[0-9]*+)?)");

@@ -6,7 +6,9 @@ import java.time.LocalDateTime;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +38,7 @@ final class ObservationSection implements TableSection {
   private final int paddedWidth;
   private final byte[] key = new byte[2 * KeyField.BYTES_MAX];
   private final List<TableRow> group = new ArrayList<>();
-  private final List<String> groupVariables = new ArrayList<>();
-  private final List<TableRow> groupValues = new ArrayList<>();
+  private final Map<String, TableRow> rowByVariable = new HashMap<>();
   private final byte[] groupKey = new byte[key.length + 1];
   private final byte[] rowKey = new byte[key.length + 1];
   private @Nullable Set<String> lastCells;
@@ -45,7 +46,6 @@ final class ObservationSection implements TableSection {
   private final Supplier<StationSelector> currentStation = this::currentStation;
   private int groupKeyEnd;
   private long groupMicros;
-  private int stationEnd;
   private int networkEnd;
 
   /** The clock of the latest row, less its instant. */
@@ -191,10 +191,9 @@ final class ObservationSection implements TableSection {
 
   private void startRow(TablePlan.Series series, TableRow row, long micros) {
     cells.startRow();
-    stationEnd = series.station().write(row, key, 0);
-    networkEnd = plan.network.write(row, key, stationEnd);
+    cells.stationEnd = series.station().write(row, key, 0);
+    networkEnd = plan.network.write(row, key, cells.stationEnd);
     cells.micros = plan.time.stamp(micros);
-    cells.stationEnd = stationEnd;
     if (plan.evidence != null) {
       // In a wide table, the columns already separate the stations.
       plan.evidence.startRow(
@@ -206,10 +205,9 @@ final class ObservationSection implements TableSection {
   }
 
   private StationSelector currentStation() {
-    String network = new String(key, stationEnd, networkEnd - stationEnd, UTF_8);
+    String network = new String(key, cells.stationEnd, networkEnd - cells.stationEnd, UTF_8);
     return new StationSelector(
-        network.isEmpty() ? context.options().defaultNetwork() : network,
-        new String(key, 0, stationEnd, UTF_8));
+        network.isEmpty() ? context.options().defaultNetwork() : network, cells.station());
   }
 
   private void readFields(TablePlan.Series series, TableRow row) {
@@ -224,18 +222,17 @@ final class ObservationSection implements TableSection {
       writeDate(micros);
     }
 
-    int station = filler.stations.intern(key, 0, stationEnd, stationEnd, networkEnd);
+    int station = filler.stations.intern(key, 0, cells.stationEnd, cells.stationEnd, networkEnd);
     if (station < 0) {
       reject(row, filler.stations.error());
       return false;
     }
-    long stamp = plan.time.stamp(micros);
-    if (stamp != micros && !TimeRange.ALL.contains(stamp)) {
+    if (cells.micros != micros && !TimeRange.ALL.contains(cells.micros)) {
       reject(row, "its interval ends after 2199");
       return false;
     }
     stations.add(station, currentStation);
-    filler.endRow(station, stamp);
+    filler.endRow(station, cells.micros);
     return true;
   }
 
@@ -270,12 +267,10 @@ final class ObservationSection implements TableSection {
     TablePlan.Series series = plan.series.get(0);
     startRow(series, group.get(0), groupMicros);
     TableRow readable = null;
-    groupVariables.clear();
-    groupValues.clear();
+    rowByVariable.clear();
     for (TableRow row : group) {
       String variable = row.cell(plan.variableIndex);
-      int known = plan.joinsReports ? -1 : groupVariables.indexOf(variable);
-      TableRow earlier = known < 0 ? null : groupValues.get(known);
+      TableRow earlier = plan.joinsReports ? null : rowByVariable.get(variable);
       if (earlier != null && !earlier.cells().equals(row.cells())) {
         context.reject(
             row,
@@ -287,8 +282,7 @@ final class ObservationSection implements TableSection {
       if (cells.rejected.isEmpty() || (plan.joinsReports && cells.values > valuesBefore)) {
         readable = row;
         if (cells.values > valuesBefore) {
-          groupVariables.add(variable);
-          groupValues.add(row);
+          rowByVariable.putIfAbsent(variable, row);
         }
         cells.rejected.forEach(reason -> context.rejectCell(row, reason));
       } else {

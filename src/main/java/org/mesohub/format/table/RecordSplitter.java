@@ -21,7 +21,7 @@ final class RecordSplitter {
   private static final int DISTINCT_WIDTH_MIN = 3;
 
   @SuppressWarnings("ArrayRecordComponent")
-  private record Line(byte[] bytes, long number) {}
+  record Line(byte[] bytes, long number) {}
 
   private final Dialect dialect;
   private final Consumer<TableRow> rows;

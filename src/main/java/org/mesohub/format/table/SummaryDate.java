@@ -1,6 +1,5 @@
 package org.mesohub.format.table;
 
-import java.time.LocalDate;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Timestamps;
 

@@ -278,10 +278,9 @@ public final class Table {
   public boolean isMostly(int index, Predicate<String> test) {
     int passed = 0;
     int failed = 0;
-    for (int i = 0;
-        i < Math.min(rows().size(), VALUES_MAX) && failed <= VALUES_MAX / CELLS_PER_ODD;
-        i++) {
-      String cell = LongValues.truncate(rows().get(i).cell(index), VALUE_CHARS_MAX);
+    List<String> cells = values(index);
+    for (int i = 0; i < cells.size() && failed <= VALUES_MAX / CELLS_PER_ODD; i++) {
+      String cell = cells.get(i);
       if (!cell.isEmpty() && test.test(cell)) {
         passed++;
       } else if (!cell.isEmpty() && rows().get(i).hasValues()) {

@@ -1,11 +1,11 @@
 package org.mesohub.format.table;
 
-import java.util.Objects;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.zone.ZoneOffsetTransition;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
@@ -89,8 +89,7 @@ final class TableZone {
 
   /** What the zone's clocks show at an instant. */
   LocalDateTime clock(long micros) {
-    return LocalDateTime.ofInstant(
-        Instant.ofEpochSecond(Math.floorDiv(micros, SECOND)), zone);
+    return LocalDateTime.ofInstant(Instant.ofEpochSecond(Math.floorDiv(micros, SECOND)), zone);
   }
 
   /** The instant of a time whose text is given for messages; else {@link Timestamps#INVALID}. */
@@ -112,7 +111,7 @@ final class TableZone {
     if (checked(time.shownMicros, b, from, to) == Timestamps.INVALID) {
       return Timestamps.INVALID;
     }
-    if (!isKnown()        || (assumed && time.offsetSeconds == ZoneNames.AMBIGUOUS)) {
+    if (!isKnown() || (assumed && time.offsetSeconds == ZoneNames.AMBIGUOUS)) {
       throw FormatException.asking(NO_ZONE, QUESTION);
     }
     sawLocal = true;

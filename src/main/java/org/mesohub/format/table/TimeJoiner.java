@@ -1,9 +1,9 @@
 package org.mesohub.format.table;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.format.text.CsvFields;
@@ -97,10 +97,7 @@ public final class TimeJoiner {
     int end = 0;
     for (int i = 0; i < indexes.length; i++) {
       int length = fields.end(indexes[i]) - fields.start(indexes[i]);
-      if (firstClockPart != NONE
-          || toClock != null
-          || length == 0
-          || length > CELL_BYTES_MAX) {
+      if (firstClockPart != NONE || toClock != null || length == 0 || length > CELL_BYTES_MAX) {
         return 0;
       }
       System.arraycopy(fields.bytes(), fields.start(indexes[i]), out, end, length);

@@ -232,10 +232,11 @@ public final class ValueCheck {
     boolean mayBeMercury = Math.abs(quantile(0.5) - 760) < 25 && !column.unit().equals("mm[Hg]");
     boolean mayBeCyclone = days < WEATHER_DAYS && quantile(0.5, "hPa") > 880;
     return new Finding(
-        "its values are too low for sea level",
-        isAmple() && !mayBeCyclone,
-        !mayBeMercury && !mayBeCyclone,
-        mayBeMercury ? List.of(station, reading.in("mm[Hg]")) : List.of(station)).pointingTo(column.withVariable(STATION));
+            "its values are too low for sea level",
+            isAmple() && !mayBeCyclone,
+            !mayBeMercury && !mayBeCyclone,
+            mayBeMercury ? List.of(station, reading.in("mm[Hg]")) : List.of(station))
+        .pointingTo(column.withVariable(STATION));
   }
 
   private @Nullable Finding stationPressure(@Nullable ValueCheck elevation) {

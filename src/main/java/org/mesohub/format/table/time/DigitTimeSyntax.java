@@ -49,7 +49,8 @@ final class DigitTimeSyntax implements TimeSyntax {
         for (char literal : token.group().replace("'", "").toCharArray()) {
           steps.add(new Step(-1, 0, literal));
         }
-      } else if (steps.stream().anyMatch(step -> step.field == field) || (token.end() - at == 1 && isLetter(pattern, at + 1))) {
+      } else if (steps.stream().anyMatch(step -> step.field == field)
+          || (token.end() - at == 1 && isLetter(pattern, at + 1))) {
         return full;
       } else {
         steps.add(new Step(field, token.end() - at, ' '));

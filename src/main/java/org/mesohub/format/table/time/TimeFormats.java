@@ -1,6 +1,5 @@
 package org.mesohub.format.table.time;
 
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package org.mesohub.format.table.time;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.EnumMap;
@@ -79,8 +78,7 @@ public final class TimeSample {
     var time = new ClockTime();
     TimeSyntax syntax =
         isEpoch(text) ? epochSyntax(text) : new CommonTimeSyntax(null, yearMax, false);
-    return syntax.parse(text, time)
-            && time.offsetSeconds > ZoneNames.AMBIGUOUS
+    return syntax.parse(text, time) && time.offsetSeconds > ZoneNames.AMBIGUOUS
         ? Instant.ofEpochSecond(time.shownMicros / ClockTime.SECOND - time.offsetSeconds)
         : null;
   }
