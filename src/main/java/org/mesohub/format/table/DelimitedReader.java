@@ -106,7 +106,7 @@ public final class DelimitedReader extends LineReader {
               + LineSplitter.LINE_BYTES_MAX
               + " bytes; nothing was stored: split the file by columns");
     }
-    context.rejectLongLine(line, b, off, len);
+    super.tooLong(b, off, len, line);
   }
 
   private RecordSplitter records() {

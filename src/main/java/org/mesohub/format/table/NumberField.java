@@ -98,7 +98,7 @@ public final class NumberField implements FieldReader {
   }
 
   /**
-   * @param index position in the rows; unused if the caller passes the cells to {@link #write}
+   * @param index position in the rows; unused if the caller passes the numbers to {@link #store}
    */
   public NumberField(TableContext context, String heading, int index, Column column) {
     this.context = context;
@@ -195,8 +195,7 @@ public final class NumberField implements FieldReader {
     }
   }
 
-  /** Writes the value of a text. */
-  public void write(String cell, CellWriter out) {
+  private void write(String cell, CellWriter out) {
     String text = cell.replace('\u00A0', ' ').replace('\u202F', ' ').strip();
     if (text.isEmpty() || (verbatim && TextField.isNull(text))) {
       return;

@@ -154,8 +154,4 @@ public final class TableContext {
   public void rejectCell(TableRow row, String reason) {
     rejects.addCell(row.line, reason, row.raw, row.rawFrom, row.rawTo - row.rawFrom);
   }
-
-  void rejectLongLine(long line, byte[] b, int off, int len) {
-    rejects.tooLong(line, b, off, len);
-  }
 }

@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,6 @@ public final class TimeSample {
   private static final int SPAN_RATIO = 10;
   private static final long YEAR = 366 * Day.MICROS;
 
-  private final Map<DateOrder, Integer> validDates = new EnumMap<>(DateOrder.class);
   private final Map<DateOrder, Long> previous = new EnumMap<>(DateOrder.class);
   private final Set<DateOrder> continuous = EnumSet.noneOf(DateOrder.class);
   private final Map<DateOrder, String> patterns = new EnumMap<>(DateOrder.class);
@@ -126,7 +124,6 @@ public final class TimeSample {
       if (shown == Timestamps.INVALID) {
         continue;
       }
-      validDates.merge(order, 1, Integer::sum);
       patterns.putIfAbsent(order, scanner.pattern(order));
       spans.computeIfAbsent(order, any -> new LongSummaryStatistics()).accept(shown);
       Long before = previous.put(order, shown);
@@ -181,12 +178,9 @@ public final class TimeSample {
 
   /** The orders that fit all dates: one if it is settled, none if the dates contradict. */
   public Set<DateOrder> orders() {
-    Set<DateOrder> fitting = EnumSet.noneOf(DateOrder.class);
-    validDates.forEach((order, valid) -> {
-      if (valid == unorderedDates) {
-        fitting.add(order);
-      }
-    });
+    Set<DateOrder> fitting = EnumSet.allOf(DateOrder.class);
+    fitting.removeIf(
+        order -> !spans.containsKey(order) || times(order).getCount() < unorderedDates);
     if (fitting.size() > 1 && fitting.stream().anyMatch(continuous::contains)) {
       fitting.retainAll(continuous);
     }
@@ -206,17 +200,18 @@ public final class TimeSample {
    * The current dates of a feed are never such.
    */
   private boolean isLaterYearFirst(long usualSpan) {
-    long latest = Objects.requireNonNull(spans.get(DateOrder.YEAR_FIRST)).getMax();
+    long latest = times(DateOrder.YEAR_FIRST).getMax();
     return span(DateOrder.YEAR_FIRST) == usualSpan
         && latest < ClockTime.date(yearMax, 1, 1)
-        && usual.stream()
-            .map(spans::get)
-            .allMatch(times -> times == null || times.getMax() < latest - YEAR);
+        && usual.stream().allMatch(order -> times(order).getMax() < latest - YEAR);
   }
 
   private long span(DateOrder order) {
-    LongSummaryStatistics times = spans.getOrDefault(order, new LongSummaryStatistics());
-    return times.getMax() - times.getMin();
+    return times(order).getMax() - times(order).getMin();
+  }
+
+  private LongSummaryStatistics times(DateOrder order) {
+    return spans.getOrDefault(order, new LongSummaryStatistics());
   }
 
   /** Whether the dates have the only order in which their form is commonly written. */
