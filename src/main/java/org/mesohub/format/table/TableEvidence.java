@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -13,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Answers;
 import org.mesohub.format.FormatException;
@@ -30,6 +32,7 @@ import org.mesohub.format.table.evidence.Steps;
 import org.mesohub.format.table.evidence.Sunlight;
 import org.mesohub.format.table.evidence.ValueCheck;
 import org.mesohub.format.table.evidence.ValueSample;
+import org.mesohub.format.table.mapping.ColumnIdentity;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationSelector;
@@ -356,7 +359,7 @@ public final class TableEvidence {
             (watch.sunlight == null ? changedUnit(watch) : darkness(watch, watch.sunlight, celsius))
                 .orElse(finding);
       }
-      finding = replacement(watch).orElse(finding);
+      finding = replacement(watch).or(() -> swap(watch)).orElse(finding);
       SensorRecord recorded = table.context().columns.record(watch.reading.reference());
       // Values that were stored under an assumption do not bear it out.
       if (finding != null
@@ -398,6 +401,29 @@ public final class TableEvidence {
       }
     }
     return Optional.ofNullable(finding);
+  }
+
+  /** Compares a column with the later ones that only their order or number tells apart from it. */
+  private Optional<Finding> swap(Watch watch) {
+    Column column = watch.reading.column();
+    Join join = Join.isChecked(column) ? watch.joins[firstJoined] : null;
+    if (join == null) {
+      return Optional.empty();
+    }
+    String name = ColumnIdentity.name(watch.reading.name());
+    return watches.stream()
+        .skip(watch.number + 1)
+        .filter(other ->
+            Join.isChecked(other.reading.column())
+                && other.reading.column().unit().equals(column.unit())
+                && !other.reading.column().equals(column)
+                && (other.reading.column().withSensor(column.sensor()).equals(column)
+                    || ColumnIdentity.name(other.reading.name()).equals(name)))
+        .flatMap(other ->
+            Stream.ofNullable(other.joins[firstJoined])
+                .map(partner -> join.swap(watch.reading, partner, other.reading)))
+        .filter(Objects::nonNull)
+        .findFirst();
   }
 
   private Optional<Finding> replacement(Watch watch) {

@@ -1,12 +1,12 @@
 package org.mesohub.query.question;
 
-import org.mesohub.observation.QualifiedName;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.storage.scan.VariableNames;

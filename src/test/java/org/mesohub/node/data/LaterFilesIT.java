@@ -249,6 +249,41 @@ class LaterFilesIT extends CommandsOnNode {
   }
 
   @Test
+  void equalHeadingsThatHaveChangedPlacesAreAskedAbout() {
+    put("places", SOIL, day(TWO, 1, hour -> "12,20,70"));
+    String swapped = day(TWO, 2, hour -> "19.5,12,70");
+
+    assertThat(heldBack("places", "--accept", swapped))
+        .contains("continues the stored values of", "soil_temperature[Cel]@-0.1 = $3");
+    put(
+        "places",
+        "--remember --column $2=air_temperature[Cel] --column $3=soil_temperature[Cel]@-0.1",
+        swapped);
+    put("places", "", day(TWO, 3, hour -> "19,12,70"));
+    assertThat(values("--network places --var soil_temperature"))
+        .hasSize(72)
+        .allMatch(one -> one.endsWith("=12"));
+  }
+
+  @Test
+  void probesThatCrossWithTheWeatherAreNotAskedAbout() {
+    put("cross", SOIL, day(TWO, 1, hour -> "16,20,70"));
+    put("cross", "", day(TWO, 2, hour -> "16,11,70"));
+
+    assertThat(values("--network cross --var air_temperature")).hasSize(48);
+  }
+
+  @Test
+  void pressuresDoNotSwapTheirSensorsWhenTheirRecordsAreForgotten() {
+    String heading = "time,Pressure (hPa),Station Pressure (hPa)";
+    put("twice", "--zone UTC", day(heading, 1, hour -> "1012,985"));
+    ok("sensors forget --network twice --station X *");
+
+    assertThat(heldBack("twice", "--zone UTC", day(heading, 2, hour -> "1012,985")))
+        .contains("continues the stored values of");
+  }
+
+  @Test
   void aCuratorsMarkFollowsAHeadingThatGainsAUnit() {
     put("marked", "--zone UTC --units english", day("time,Temp,Wind Speed", 1, hour -> "70,6"));
     ok("sensors set --network marked --station X Wind~Speed=private --apply");
