@@ -12,6 +12,10 @@ public enum FindingCode implements Code {
   EXPECTED(Severity.NOTE, "{measured}, expected about {expected}", Remedy.NONE),
   TOO_HIGH(Severity.NOTE, "{sensor} about {difference} too high", Remedy.NONE),
   TOO_LOW(Severity.NOTE, "{sensor} about {difference} too low", Remedy.NONE),
+  ABOVE_OTHER_SENSOR(Severity.NOTE, "about {difference} higher; either may be wrong", Remedy.NONE),
+  BELOW_OTHER_SENSOR(Severity.NOTE, "about {difference} lower; either may be wrong", Remedy.NONE),
+  BESIDE_OTHER_GAUGE(
+      Severity.NOTE, "{measured}, another gauge {other}; either may be wrong", Remedy.NONE),
   PEERS_NOT_LISTED(
       Severity.NOTE,
       "only stations stored in this cluster are listed",

@@ -20,6 +20,7 @@ import org.mesohub.api.Refusal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.ReadCode;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.query.context.ReadContext;
@@ -34,6 +35,7 @@ import org.mesohub.weather.check.CheckedSite;
 import org.mesohub.weather.check.Event;
 import org.mesohub.weather.check.FailedRead;
 import org.mesohub.weather.check.Finding;
+import org.mesohub.weather.check.OwnLimit;
 import org.mesohub.weather.check.Reviews;
 import org.mesohub.weather.overview.Listing;
 
@@ -44,6 +46,8 @@ import org.mesohub.weather.overview.Listing;
 final class CheckRun {
   /** The history of a brief check. */
   static final long BRIEF_DAYS = 30;
+
+  private static final int LIMIT_WARNINGS_MAX = 5;
 
   private final CheckQuery request;
   private final Query query;
@@ -65,6 +69,7 @@ final class CheckRun {
       results.events.addAll(events(outcomes.findings(), rules));
       results.unchecked.addAll(outcomes.unchecked());
       results.testedRows.putAll(outcomes.testedRows());
+      warnOfLimits();
     }
     results.notices.addAll(source.unadjustable.notices());
     source.failed.forEach((station, e) ->
@@ -76,6 +81,20 @@ final class CheckRun {
     results.sources.include(source.sources);
     results.peers.addAll(source.peers.values());
     return results;
+  }
+
+  /** Names the first few limits of the checked stations that cannot be read. */
+  private void warnOfLimits() {
+    results.testedRows.keySet().stream()
+        .sorted()
+        .flatMap(key ->
+            Objects.requireNonNull(source.stations.get(key)).listing().history().periods().stream()
+                .filter(period -> !period.range().intersect(query.selection().range()).isEmpty())
+                .flatMap(period -> OwnLimit.problems(period.attributes()))
+                .map(problem -> "a limit of " + key + " was not applied: " + problem))
+        .distinct()
+        .limit(LIMIT_WARNINGS_MAX)
+        .forEach(text -> results.notices.add(Notice.warning(text)));
   }
 
   /** Lists the possible neighbours, and returns the stations to check. */

@@ -38,6 +38,7 @@ import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.RuleNames;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.StationPositions;
+import org.mesohub.weather.check.OwnLimit;
 
 /**
  * Resolves the stations and variables of a client's edits against the stored data, so that a
@@ -178,6 +179,9 @@ public final class EditPlan {
         resolved.add(edit.with(named(sensor)));
       } else if (edit.change() instanceof Change.Describe fields) {
         checkGauges(edit.station(), fields);
+        OwnLimit.problems(fields.attributes()).findFirst().ifPresent(problem -> {
+          throw invalid(problem);
+        });
         resolved.add(oneSite ? atOneSite(edit, normalized(fields)) : edit.with(normalized(fields)));
       } else {
         resolved.add(edit);

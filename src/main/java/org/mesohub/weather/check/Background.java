@@ -1,6 +1,6 @@
 package org.mesohub.weather.check;
 
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,18 +30,27 @@ final class Background {
   private final TimeRange context;
   private final HourArrays arrays;
   private final Map<CheckedSite, Map<Column, CheckedSeries>> bySite = new LinkedHashMap<>();
+  private final Set<CheckedSite> checked;
+  private final Map<CheckedSite, Map<List<Column>, SensorPair>> pairs = new HashMap<>();
 
-  Background(Collection<CheckedSite> sites, Rules rules, TimeRange context, HourArrays arrays) {
+  Background(ReadPlan plan, Rules rules, HourArrays arrays) {
     this.arrays = arrays;
-    this.sites = sites.stream().collect(Collectors.groupingBy(CheckedSite::station));
+    checked = plan.checked();
+    sites = plan.needed().stream().collect(Collectors.groupingBy(CheckedSite::station));
     this.rules = rules;
-    this.context = context;
+    context = plan.context();
   }
 
   /** Adds rows. Those before the context count only for the monthly limits. */
   void add(ObservationBatch batch) {
     List<CheckedCells> columns = CheckedCells.of(batch, rules);
     long[] times = batch.timeMicros();
+    var paired = new ArrayList<List<CheckedCells>>();
+    for (CheckedCells first : columns) {
+      columns.stream()
+          .filter(second -> SensorPair.relates(first.quantity, second.quantity))
+          .forEach(second -> paired.add(List.of(first, second)));
+    }
     CheckedCells.forEachRun(
         batch,
         columns,
@@ -68,7 +77,28 @@ final class Background {
               }
             }
           }
+          if (checked.contains(site)) {
+            paired.forEach(two -> compare(site, two.get(0), two.get(1), times, from, to));
+          }
         });
+  }
+
+  private void compare(
+      CheckedSite site, CheckedCells first, CheckedCells second, long[] times, int from, int to) {
+    SensorPair pair = null;
+    for (int row = from; row < to; row++) {
+      if (times[row] >= context.fromMicros() && first.isUsable(row) && second.isUsable(row)) {
+        if (pair == null) {
+          pair =
+              pairs
+                  .computeIfAbsent(site, absent -> new LinkedHashMap<>())
+                  .computeIfAbsent(
+                      List.of(first.quantity, second.quantity),
+                      absent -> new SensorPair(series(site, first), series(site, second)));
+        }
+        pair.add(times[row], first.value(row), second.value(row));
+      }
+    }
   }
 
   /** The series of a column; an empty one if it had no values. */
@@ -86,8 +116,8 @@ final class Background {
                 arrays));
   }
 
-  /** Analyses the series after the last rows, and prepares the checks of some sites in a range. */
-  void finish(Set<CheckedSite> checked, TimeRange range) {
+  /** Analyses the series after the last rows, and prepares the checks of a range. */
+  void finish(TimeRange range) {
     bySite.values().forEach(site -> TemporalChecks.finish(site.values()));
     List<CheckedSeries> all =
         bySite.values().stream().flatMap(site -> site.values().stream()).toList();
@@ -114,6 +144,7 @@ final class Background {
         series.air = null;
       }
     }
+    pairs.values().forEach(site -> SensorPair.finish(List.copyOf(site.values())));
     all.forEach(CheckedSeries::sortFaults);
   }
 

@@ -159,9 +159,7 @@ public final class CheckSuite {
     Set<String> read = withWitnesses(variables);
     read.removeIf(id -> !Limits.BY_VARIABLE.containsKey(id) && !Gauges.VARIABLES.contains(id));
     Set<StationKey> checked = stations(plan.checked());
-    var background =
-        new Background(
-            plan.needed(), forHistory, plan.context(), new HourArrays(observations::hold));
+    var background = new Background(plan, forHistory, new HourArrays(observations::hold));
     boolean onlyGauges = Gauges.VARIABLES.containsAll(read);
     if (!read.isEmpty()) {
       for (TimeRange months : onlyGauges ? List.<TimeRange>of() : plan.earlierYears()) {
@@ -174,7 +172,7 @@ public final class CheckSuite {
           onlyGauges ? checked : stations(plan.needed()),
           background::add,
           (some, to) -> observations.read(some, read, plan.context(), to));
-      background.finish(plan.checked(), range);
+      background.finish(range);
     }
     read.addAll(variables);
     var rows = new RowChecks(background, plan.checked(), variables, rules, outcomes);

@@ -130,6 +130,11 @@ final class CheckedCells {
     return possible;
   }
 
+  /** Whether a row has a possible value that is not flagged bad. */
+  boolean isUsable(int row) {
+    return isPresent(row) && !isBad(row) && possible.contains(value(row));
+  }
+
   boolean isBad(int row) {
     return grades != null && grades[row] == Grade.BAD;
   }

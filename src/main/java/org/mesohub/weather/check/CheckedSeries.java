@@ -51,6 +51,9 @@ final class CheckedSeries {
   /** Ordered by {@link #sortFaults}. */
   final List<Fault> faults = new ArrayList<>(0);
 
+  /** From other sensors of the site. They reject no values, since either sensor may be wrong. */
+  final List<SensorPair.Departure> departures = new ArrayList<>(0);
+
   /** Nearest first. */
   List<CheckedSeries> neighbours = List.of();
 
@@ -233,6 +236,7 @@ final class CheckedSeries {
 
   void sortFaults() {
     faults.sort(Comparator.comparingLong(fault -> fault.period().fromMicros()));
+    departures.sort(Comparator.comparingLong(one -> one.period().fromMicros()));
   }
 
   static List<StationKey> stations(List<CheckedSeries> series) {

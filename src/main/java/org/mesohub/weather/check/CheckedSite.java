@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.Located;
+import org.mesohub.observation.station.RecordHistory;
 
 /**
  * A station while it stayed in one place. Values from before a move are no baseline for later ones.
@@ -15,6 +16,7 @@ import org.mesohub.observation.station.Located;
  * @param latitude degrees, NaN if unknown; likewise the longitude, and the elevation in metres
  * @param variables the dictionary ids of the station's values
  * @param rowsPerDay an estimate, for planning reads
+ * @param history the station's records, which have its {@link OwnLimit}s
  */
 public record CheckedSite(
     StationKey station,
@@ -24,7 +26,20 @@ public record CheckedSite(
     double longitude,
     double elevation,
     Set<String> variables,
-    double rowsPerDay) {
+    double rowsPerDay,
+    RecordHistory history) {
+  /** Of a station without records. */
+  public CheckedSite(
+      StationKey station,
+      TimeRange period,
+      TimeRange stored,
+      double latitude,
+      double longitude,
+      double elevation,
+      Set<String> variables,
+      double rowsPerDay) {
+    this(station, period, stored, latitude, longitude, elevation, variables, rowsPerDay, RecordHistory.NONE);
+  }
   boolean hasPosition() {
     return !Double.isNaN(latitude + longitude);
   }

@@ -62,12 +62,22 @@ record EventText(FindingGroup group, Event.Context station) {
     String gauge = "rain gauge" + (column.sensor() == 0 ? "" : " " + (column.sensor() + 1));
     double last = group.latest.getOrDefault(column, cause).value();
     boolean moved = group.first < group.from && last != cause.value();
+    if (cause.isOfPair()) {
+      FindingCode departs =
+          error > 0 ? FindingCode.ABOVE_OTHER_SENSOR : FindingCode.BELOW_OTHER_SENSOR;
+      return cause.check() == Check.OFFSET
+          ? phrase(subject + " unlike another sensor of the station", departs.of(difference(Math.abs(error))))
+          : phrase(gauge + " may be blocked", FindingCode.BESIDE_OTHER_GAUGE.of(value, value(cause.expected())));
+    }
     return switch (cause.check()) {
       case PERSISTENCE ->
           phrase(
               Gauges.VARIABLES.contains(column.variable()) ? gauge + " stuck" : subject + " frozen",
               moved ? FindingCode.FIRST_AND_LAST.of(value, value(last)) : value);
-      case RANGE -> phrase("impossible " + subject, value);
+      case RANGE ->
+          phrase(
+              cause.isOfOwnRange() ? subject + " outside its limits" : "impossible " + subject,
+              value);
       case SPIKE -> phrase("spike in " + subject, versus);
       case STEP ->
           Gauges.VARIABLES.contains(column.variable())

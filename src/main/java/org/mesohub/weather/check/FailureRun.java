@@ -17,7 +17,7 @@ final class FailureRun {
   private final Column column;
   private final Check check;
 
-  /** What its values have in common: a {@link Fault}, or the text that names their limit. */
+  /** What its values have in common: a {@link Fault}, a departure, or the text that names their limit. */
   private final Object cause;
 
   /** Of all its values. They decide who may read the evidence. */
@@ -51,7 +51,7 @@ final class FailureRun {
     return column.equals(otherColumn)
         && cause.equals(otherCause)
         && isWrong == otherIsWrong
-        && (cause instanceof Fault || time - to <= GAP_MAX);
+        && (!(cause instanceof String) || time - to <= GAP_MAX);
   }
 
   /** Takes numbers in the column's unit. */
@@ -61,6 +61,9 @@ final class FailureRun {
     if (check == Check.OFFSET || check == Check.LEVEL) {
       value += (next - value) / rows;
       expected += (nextExpected - expected) / rows;
+    } else if (check == Check.DRY_GAUGE) {
+      value += next;
+      expected = nextExpected;
     } else if (rows == 1 || Math.abs(next - nextExpected) > Math.abs(value - expected)) {
       value = next;
       expected = nextExpected;
@@ -90,6 +93,13 @@ final class FailureRun {
     }
     String side = value > expected ? " above " : " below ";
     String difference = Wording.difference(column, Math.abs(value - expected)) + side;
+    if (cause instanceof SensorPair.Departure departure) {
+      String other = "sensor " + (departure.other().sensor() + 1);
+      return (check == Check.OFFSET
+              ? "on average " + difference + other
+              : own + " while " + other + " had " + Wording.value(column, expected))
+          + "; either may be wrong";
+    }
     return switch (check) {
       case OFFSET -> "on average " + difference + "its usual relation to its neighbours";
       case LEVEL -> "on average " + difference + "the level of its neighbours";

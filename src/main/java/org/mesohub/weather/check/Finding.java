@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.rules.FindingReason;
 import org.mesohub.observation.rules.Target;
 import org.mesohub.observation.station.Change;
@@ -18,7 +19,7 @@ import org.mesohub.observation.station.Edit;
  * where they do not apply.
  *
  * @param toMicros inclusive
- * @param rows the number of values; of days for a gauge
+ * @param rows the number of values; of days for a gauge that is compared with neighbours
  * @param value the worst one; the mean for an offset or a level, and the total for a gauge
  * @param next the value after a step
  * @param expected the estimate, or the limit that was passed
@@ -43,6 +44,19 @@ public record Finding(
           .thenComparing(Finding::column)
           .thenComparingLong(Finding::fromMicros)
           .thenComparing(Finding::check);
+
+  /** Whether its values are possible, but outside an {@link OwnLimit}. */
+  boolean isOfOwnRange() {
+    return check == Check.RANGE
+        && VariableDictionary.range(column).filter(range -> !range.contains(value)).isEmpty();
+  }
+
+  /** Whether it is a {@link SensorPair.Departure}. Withheld neighbours leave no estimate. */
+  boolean isOfPair() {
+    return (check == Check.OFFSET || check == Check.DRY_GAUGE)
+        && neighbours.isEmpty()
+        && !Double.isNaN(expected);
+  }
 
   /** The flag of its values, at most suspect if they are only rare; null without {@link #wrong}. */
   public @Nullable Edit flag(Grade grade) {
@@ -70,8 +84,14 @@ public record Finding(
               .map(StationKey::toString)
               .collect(Collectors.joining(" ", FindingReason.NEIGHBOURS, ""));
     }
-    // Dry neighbours do not disprove a cloudburst.
-    boolean isOnlyRare = check == Check.CLIMATE || check == Check.WET_GAUGE;
+    // Dry neighbours do not disprove a cloudburst, nor a light wind a downburst.
+    boolean isOnlyRare =
+        check == Check.CLIMATE
+            || check == Check.WET_GAUGE
+            || isOfOwnRange()
+            || (check == Check.CONSISTENCY
+                && Witnesses.WINDS.contains(column.variable())
+                && value > expected);
     Grade given = isOnlyRare && grade == Grade.BAD ? Grade.SUSPECT : grade;
     return new Edit(station, wrong, new Change.Flag(target.toString(), given), reason);
   }

@@ -39,7 +39,7 @@ final class FindingGroup {
 
   private static final Comparator<Finding> CAUSES_FIRST =
       Comparator.<Finding, Boolean>comparing(
-              one -> one.check() == Check.STEP || one.check() == Check.CONSISTENCY)
+              one -> one.check() == Check.STEP || one.check() == Check.CONSISTENCY || one.isOfPair())
           .thenComparing(one -> one.column().variable().equals(DEW_POINT))
           // A wrong sample is a spike in the extremes of its interval.
           .thenComparing(

@@ -9,10 +9,11 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.Wording;
+import org.mesohub.observation.station.Period;
 
 /**
  * Tests the values of one series, in time order, and reports the outcomes. A value is reported for
- * the first check that it fails; steps and inconsistencies, which concern two values, are extra.
+ * the first check that it fails; steps, inconsistencies and departures, which concern two values, are extra.
  */
 final class SeriesReport {
   private static final class Omission {
@@ -28,6 +29,13 @@ final class SeriesReport {
   private final Map<Check, Omission> omissions = new EnumMap<>(Check.class);
   private @Nullable FailureRun span;
   private @Nullable FailureRun inconsistent;
+  private @Nullable FailureRun departed;
+  private int nextDeparture;
+
+  /** The manager's limits, and the end of the period of the station's record that has them. */
+  private OwnLimit.ByMonth own = OwnLimit.ByMonth.NONE;
+
+  private long ownUntil = Long.MIN_VALUE;
 
   /** The faults before this position have ended. */
   private int nextFault;
@@ -57,17 +65,29 @@ final class SeriesReport {
     to = time + 1;
     if (cells.isSettled(row)) {
       span = close(span);
+      departed = close(departed);
       lastValue = Double.NaN;
       return false;
+    }
+    if (time >= ownUntil) {
+      Period period = series.site.history().at(time);
+      own = OwnLimit.of(period.attributes(), series.quantity);
+      ownUntil = period.range().toMicros();
     }
     double value = cells.value(row);
     boolean failed = fails(cells, row, time, value, replacement);
     if (!failed) {
       span = close(span);
     }
+    testDeparture(cells, row, time);
     Limits.Step step = series.limits.step();
+    OwnLimit.Step ownStep = own.step(time);
     double change = Math.abs(value - lastValue);
-    if (change > step.base()
+    if (ownStep != null) {
+      if (change > ownStep.limit(time - lastTime)) {
+        reportStep(cells, row, time, failed);
+      }
+    } else if (change > step.base()
         && change > step.limit(time - lastTime)
         && (failed
             || lastFailed
@@ -125,6 +145,11 @@ final class SeriesReport {
         }
       }
     }
+    ValueRange allowed = own.range(time);
+    if (allowed != null && !allowed.contains(value)) {
+      String source = "the limit that is set for it";
+      return fail(cells, row, time, Check.RANGE, source, nearest(allowed, value), List.of());
+    }
     if (series.climate.applies()) {
       ValueRange usual = series.climate.limitsAt(time);
       if (usual == null) {
@@ -135,6 +160,27 @@ final class SeriesReport {
       }
     }
     return false;
+  }
+
+  private void testDeparture(CheckedCells cells, int row, long time) {
+    List<SensorPair.Departure> all = series.departures;
+    while (nextDeparture < all.size() && all.get(nextDeparture).period().toMicros() <= time) {
+      nextDeparture++;
+    }
+    if (nextDeparture == all.size()
+        || !all.get(nextDeparture).period().contains(time)
+        || !cells.isUsable(row)) {
+      return;
+    }
+    SensorPair.Departure one = all.get(nextDeparture);
+    if (departed == null || !departed.continues(cells.column, one, false, time)) {
+      close(departed);
+      departed =
+          new FailureRun(
+              series.site.station(), cells.column, one.check(), one, List.of(), false, time);
+    }
+    double expected = one.check() == Check.OFFSET ? cells.value(row) - one.amount() : one.amount();
+    departed.add(time, cells.shown(row), cells.toShown(expected));
   }
 
   private static double nearest(ValueRange range, double value) {
@@ -262,6 +308,7 @@ final class SeriesReport {
 
   void finish() {
     span = close(span);
+    departed = close(departed);
     isConsistent();
     omissions.forEach((check, one) ->
         outcomes.unchecked(

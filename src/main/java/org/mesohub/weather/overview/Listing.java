@@ -92,7 +92,8 @@ public record Listing(
               position.longitude,
               position.elevation,
               Set.copyOf(variables),
-              rows / Math.max(1, days)));
+              rows / Math.max(1, days),
+              history));
     }
     return sites;
   }

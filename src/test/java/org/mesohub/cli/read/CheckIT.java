@@ -229,6 +229,25 @@ class CheckIT {
   }
 
   @Test
+  void own_limits_come_from_a_station_list_or_an_edit() {
+    put("network,station,time,soil_temperature[Cel]\nsoil,P,2015-01-01T00:00:00Z,30\n");
+    put(
+        """
+        network,station,latitude,longitude,check_range:soil_temperature,check_step:soil_temperature
+        soil,P,-50,-70,0 to 25 Cel,fast
+        """);
+    Run listed = ok("check -n soil");
+    assertThat(listed.rows).singleElement().asString().contains(",range,", "the limit that is set");
+    assertThat(listed.err).contains("a limit of soil/P was not applied", "cannot read 'fast'");
+
+    Run refused = run("station set soil/P --attribute check_range:soil_temperature=warm");
+    assertThat(refused.exit).isNotZero();
+    assertThat(refused.err).contains("cannot read 'warm'");
+    ok("station set soil/P --clear check_range:soil_temperature");
+    assertThat(ok("check -n soil").rows).isEmpty();
+  }
+
+  @Test
   void more_flags_than_fit_a_request_are_stored_and_withdrawn() {
     int spans = StationCalls.EDITS_MAX + 1;
     var rows = new StringBuilder("network,station,time,relative_humidity_maximum[%]\n");

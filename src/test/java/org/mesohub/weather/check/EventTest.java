@@ -154,6 +154,9 @@ class EventTest {
             new Argument.Quantity(12, "Cel", "air_temperature", false, "12.0 °C"),
             new Argument.Quantity(15, "Cel", "air_temperature", false, "15.0 °C"));
 
+    var near = new StationKey("own", "B");
+    assertThat(quantities(events(finding(AIR, Check.OFFSET, 0, 50, 20, near)).get(0).notice()))
+        .containsExactly(new Argument.Quantity(2, "Cel", "air_temperature", true, "2.0 °C"));
     assertThat(quantities(events(finding(AIR, Check.OFFSET, 0, 50, 20)).get(0).notice()))
         .containsExactly(new Argument.Quantity(2, "Cel", "air_temperature", true, "2.0 °C"));
     assertThat(quantities(events(finding(PRESSURE, Check.RANGE, 0, 0, 20_000)).get(0).notice()))
