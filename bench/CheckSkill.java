@@ -121,6 +121,29 @@ public final class CheckSkill {
     score.print(kelvins == 0 ? name : name + ", " + kelvins + " K", "values");
   }
 
+  /** Raises 0.5 % of the gusts that have a mean wind to a speed in m/s. */
+  private void gusts(int speed) {
+    var score = new Score();
+    var random = new Random(0);
+    InmetYear.Field gust = InmetYear.Field.GUST;
+    year.reset();
+    for (int i = 0; i < stations; i++) {
+      for (int hour : year.present(i, InmetYear.Field.SPEED, 0, hours).toArray()) {
+        if (year.values(i, gust)[hour] < speed && random.nextInt(200) == 0) {
+          year.values(i, gust)[hour] = speed;
+        }
+      }
+    }
+    Check[][] reported = run(gust, 0, hours);
+    for (int i = 0; i < stations; i++) {
+      for (int hour : year.present(i, gust, 0, hours).toArray()) {
+        boolean seeded = year.values(i, gust)[hour] != year.original(i, gust)[hour];
+        score.add(seeded, reported[i][hour] != null);
+      }
+    }
+    score.print("gust of " + speed + " m/s", "values");
+  }
+
   private long count(Check[] reported, int station, int from, Predicate<Check> wanted) {
     return year.present(station, TEMPERATURE, from, from + WEEK)
         .filter(hour -> reported[hour] != null && wanted.test(reported[hour]))
@@ -239,6 +262,8 @@ public final class CheckSkill {
     int draws = Integer.parseInt(args[1]);
     skill.events();
     System.out.println("| fault | found | unseeded data reported |\n|---|---|---|");
+    skill.gusts(30);
+    skill.gusts(44);
     skill.singleValues("none", TEMPERATURE, 0, 1);
     skill.singleValues("single value", TEMPERATURE, 5, draws);
     skill.singleValues("single value", TEMPERATURE, 10, draws);

@@ -3,6 +3,8 @@
 #   folder for each year. Writes bench/out/checks-skill.md. Environment: YEARS ("2021 2022"), DRAWS (4).
 # bench/checks.sh day [MINUTES]: times the check of the last day of many stations that report every MINUTES (60), in a 1 GB heap.
 #   Writes bench/out/checks-day.md. Environment: STATIONS (20000), DAYS (30; 6 below an hour).
+# bench/checks.sh pairs KIND HEADING HEADING FILE...: counts events and finds seeded faults in hourly CSV or TOA5 files with two sensors,
+#   one file for each station. KIND: temperature, drift, humidity, wind or rain.
 # Needs curl and a JDK. JAR: another jar of the product.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -12,7 +14,7 @@ jar=${JAR:-$PWD/target/mesohub.jar}
 [ -f "$jar" ] || mvn -q -Pfast package -DskipTests
 rm -rf "$work"
 mkdir -p "$work"
-javac -J-XX:TieredStopAtLevel=1 -proc:none -cp "$jar" -d "$work" bench/{CheckSkill,InmetYear,EvidentFaults,CheckLoad,FreePort}.java
+javac -J-XX:TieredStopAtLevel=1 -proc:none -cp "$jar" -d "$work" bench/{CheckSkill,PairSkill,InmetYear,EvidentFaults,CheckLoad,FreePort}.java
 
 skill() {
   local years=$1 archives=("$1"/*.tar.xz)
@@ -55,5 +57,6 @@ day() {
 case ${1:-} in
   skill) skill "${2:?name the folder with the INMET files}" | tee "$out/checks-skill.md" ;;
   day) day "${2:-60}" | tee "$out/checks-day.md" ;;
-  *) echo "usage: bench/checks.sh skill FOLDER | day [MINUTES]" >&2; exit 2 ;;
+  pairs) java -cp "$jar:$work" PairSkill "${@:2}" ;;
+  *) echo "usage: bench/checks.sh skill FOLDER | day [MINUTES] | pairs KIND HEADING HEADING FILE..." >&2; exit 2 ;;
 esac

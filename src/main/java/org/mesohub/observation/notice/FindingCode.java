@@ -16,6 +16,8 @@ public enum FindingCode implements Code {
   BELOW_OTHER_SENSOR(Severity.NOTE, "about {difference} lower; either may be wrong", Remedy.NONE),
   BESIDE_OTHER_GAUGE(
       Severity.NOTE, "{measured}, another gauge {other}; either may be wrong", Remedy.NONE),
+  LIMIT_NOT_APPLIED(
+      Severity.WARNING, "a limit of {station} was not applied: {problem}", Remedy.NONE),
   PEERS_NOT_LISTED(
       Severity.NOTE,
       "only stations stored in this cluster are listed",

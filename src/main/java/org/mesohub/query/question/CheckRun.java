@@ -20,7 +20,7 @@ import org.mesohub.api.Refusal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.FindingCode;
 import org.mesohub.observation.notice.ReadCode;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.query.context.ReadContext;
@@ -91,10 +91,10 @@ final class CheckRun {
             Objects.requireNonNull(source.stations.get(key)).listing().history().periods().stream()
                 .filter(period -> !period.range().intersect(query.selection().range()).isEmpty())
                 .flatMap(period -> OwnLimit.problems(period.attributes()))
-                .map(problem -> "a limit of " + key + " was not applied: " + problem))
+                .map(problem -> FindingCode.LIMIT_NOT_APPLIED.of(key, problem)))
         .distinct()
         .limit(LIMIT_WARNINGS_MAX)
-        .forEach(text -> results.notices.add(Notice.warning(text)));
+        .forEach(results.notices::add);
   }
 
   /** Lists the possible neighbours, and returns the stations to check. */

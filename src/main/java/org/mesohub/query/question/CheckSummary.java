@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.notice.Argument;
 import org.mesohub.observation.notice.Code;
+import org.mesohub.observation.notice.FindingCode;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.ReadCode;
 import org.mesohub.observation.notice.Severity;
@@ -31,7 +32,8 @@ final class CheckSummary {
       Set.of(ReadCode.NO_NEIGHBOURS, ReadCode.OWNER_DID_NOT_ANSWER, ReadCode.UNADJUSTABLE);
 
   /** The notices of results that are part of the summary. */
-  private static final Set<Code> NOTES = Set.of(ReadCode.DISMISSED_FINDINGS);
+  private static final Set<Code> NOTES =
+      Set.of(ReadCode.DISMISSED_FINDINGS, FindingCode.LIMIT_NOT_APPLIED);
 
   private CheckSummary() {}
 

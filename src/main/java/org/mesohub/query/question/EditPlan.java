@@ -179,9 +179,11 @@ public final class EditPlan {
         resolved.add(edit.with(named(sensor)));
       } else if (edit.change() instanceof Change.Describe fields) {
         checkGauges(edit.station(), fields);
-        OwnLimit.problems(fields.attributes()).findFirst().ifPresent(problem -> {
-          throw invalid(problem);
-        });
+        OwnLimit.problems(fields.attributes())
+            .findFirst()
+            .ifPresent(problem -> {
+              throw invalid(problem);
+            });
         resolved.add(oneSite ? atOneSite(edit, normalized(fields)) : edit.with(normalized(fields)));
       } else {
         resolved.add(edit);

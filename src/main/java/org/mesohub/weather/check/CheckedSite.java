@@ -38,8 +38,18 @@ public record CheckedSite(
       double elevation,
       Set<String> variables,
       double rowsPerDay) {
-    this(station, period, stored, latitude, longitude, elevation, variables, rowsPerDay, RecordHistory.NONE);
+    this(
+        station,
+        period,
+        stored,
+        latitude,
+        longitude,
+        elevation,
+        variables,
+        rowsPerDay,
+        RecordHistory.NONE);
   }
+
   boolean hasPosition() {
     return !Double.isNaN(latitude + longitude);
   }

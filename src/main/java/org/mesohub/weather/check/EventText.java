@@ -66,8 +66,12 @@ record EventText(FindingGroup group, Event.Context station) {
       FindingCode departs =
           error > 0 ? FindingCode.ABOVE_OTHER_SENSOR : FindingCode.BELOW_OTHER_SENSOR;
       return cause.check() == Check.OFFSET
-          ? phrase(subject + " unlike another sensor of the station", departs.of(difference(Math.abs(error))))
-          : phrase(gauge + " may be blocked", FindingCode.BESIDE_OTHER_GAUGE.of(value, value(cause.expected())));
+          ? phrase(
+              subject + " unlike another sensor of the station",
+              departs.of(difference(Math.abs(error))))
+          : phrase(
+              gauge + " may be blocked",
+              FindingCode.BESIDE_OTHER_GAUGE.of(value, value(cause.expected())));
     }
     return switch (cause.check()) {
       case PERSISTENCE ->

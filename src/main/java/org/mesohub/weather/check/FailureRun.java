@@ -17,7 +17,10 @@ final class FailureRun {
   private final Column column;
   private final Check check;
 
-  /** What its values have in common: a {@link Fault}, a departure, or the text that names their limit. */
+  /**
+   * What its values have in common: a {@link Fault}, a departure, or the text that names their
+   * limit.
+   */
   private final Object cause;
 
   /** Of all its values. They decide who may read the evidence. */

@@ -38,8 +38,8 @@ final class FindingGroup {
           Check.CONSISTENCY);
 
   private static final Comparator<Finding> CAUSES_FIRST =
-      Comparator.<Finding, Boolean>comparing(
-              one -> one.check() == Check.STEP || one.check() == Check.CONSISTENCY || one.isOfPair())
+      Comparator.<Finding, Boolean>comparing(one ->
+              one.check() == Check.STEP || one.check() == Check.CONSISTENCY || one.isOfPair())
           .thenComparing(one -> one.column().variable().equals(DEW_POINT))
           // A wrong sample is a spike in the extremes of its interval.
           .thenComparing(

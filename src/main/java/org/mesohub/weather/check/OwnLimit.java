@@ -32,7 +32,8 @@ public final class OwnLimit {
   private static final String MONTHS = "(?:(?<from>[A-Za-z]{3})(?:-(?<to>[A-Za-z]{3}))? +)?";
   private static final String NUMBER = "[0-9]{1,9}(?:\\.[0-9]{1,9})?";
   private static final Pattern RANGE_TEXT =
-      Pattern.compile(MONTHS + "(?<min>-?" + NUMBER + ") +to +(?<max>-?" + NUMBER + ") *(?<unit>\\S*)");
+      Pattern.compile(
+          MONTHS + "(?<min>-?" + NUMBER + ") +to +(?<max>-?" + NUMBER + ") *(?<unit>\\S*)");
   private static final Pattern STEP_TEXT =
       Pattern.compile(MONTHS + "(?<max>" + NUMBER + ") *(?<unit>\\S*) +in +(?<time>.+)");
 
@@ -85,7 +86,8 @@ public final class OwnLimit {
             "cannot read '%.64s'; write it as '%s'"
                 .formatted(
                     part.strip(),
-                    (isRange ? "0 to 40 %1$s; jun-aug 5 to 45 %1$s" : "3 %s in 5min").formatted(own)));
+                    (isRange ? "0 to 40 %1$s; jun-aug 5 to 45 %1$s" : "3 %s in 5min")
+                        .formatted(own)));
       }
       parts.add(words);
     }
@@ -168,7 +170,8 @@ public final class OwnLimit {
             .filter(one -> one.getKey().contains(column.variable()) && problem(one) == null)
             .sorted(Map.Entry.comparingByKey())
             .map(one -> new OwnLimit(one.getKey(), one.getValue()))
-            .filter(one -> one.target.variable().equals(column.variable()) && one.target.covers(column))
+            .filter(
+                one -> one.target.variable().equals(column.variable()) && one.target.covers(column))
             .sorted(Comparator.comparingInt(OwnLimit::exactness))
             .toList();
     if (limits.isEmpty()) {

@@ -168,7 +168,8 @@ final class SensorPair {
 
   private static boolean isFaulty(CheckedSeries series, Sums day) {
     return series.faults.stream()
-        .anyMatch(one -> one.check() != Check.SPIKE && one.period().overlapsClosed(day.from, day.to));
+        .anyMatch(
+            one -> one.check() != Check.SPIKE && one.period().overlapsClosed(day.from, day.to));
   }
 
   private boolean usuallyAgrees() {
@@ -224,7 +225,9 @@ final class SensorPair {
     for (int from = 0, end; from < own.length; from = end + 1) {
       double missed = 0;
       int lastWet = from;
-      for (end = from; end < own.length && own[end] <= Math.max(DRY, DRY_SHARE * other[end]); end++) {
+      for (end = from;
+          end < own.length && own[end] <= Math.max(DRY, DRY_SHARE * other[end]);
+          end++) {
         if (other[end] > 2 * DRY) {
           from = missed == 0 ? end : from;
           lastWet = end;
@@ -240,7 +243,8 @@ final class SensorPair {
         var period = new TimeRange(all.get(from).from, last.to + 1);
         (ofFirst ? first : second)
             .departures.add(
-                new Departure(Check.DRY_GAUGE, period, missed, (ofFirst ? second : first).quantity));
+                new Departure(
+                    Check.DRY_GAUGE, period, missed, (ofFirst ? second : first).quantity));
       }
     }
   }

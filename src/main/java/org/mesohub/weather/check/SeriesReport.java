@@ -13,7 +13,8 @@ import org.mesohub.observation.station.Period;
 
 /**
  * Tests the values of one series, in time order, and reports the outcomes. A value is reported for
- * the first check that it fails; steps, inconsistencies and departures, which concern two values, are extra.
+ * the first check that it fails; steps, inconsistencies and departures, which concern two values,
+ * are extra.
  */
 final class SeriesReport {
   private static final class Omission {

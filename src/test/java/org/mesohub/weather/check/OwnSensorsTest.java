@@ -55,7 +55,9 @@ class OwnSensorsTest {
 
   private List<String> texts() {
     var context = new Event.Context(ZoneOffset.UTC, Set.of(), at(DAYS * 24 - 1), TimeRange.ALL);
-    return Event.summarize(network.check(), context, any -> true).stream().map(Event::text).toList();
+    return Event.summarize(network.check(), context, any -> true).stream()
+        .map(Event::text)
+        .toList();
   }
 
   private static Grade grade(Finding finding) {
@@ -86,7 +88,8 @@ class OwnSensorsTest {
   void a_drift_of_either_sensor_is_reported_but_not_flagged(int faulty) {
     hourly(TEMPERATURE.withSensor(1 - faulty), OwnSensorsTest::air);
     hourly(
-        TEMPERATURE.withSensor(faulty), hour -> air(hour) + during(hour, 10, 30, (hour - 240) / 240.0));
+        TEMPERATURE.withSensor(faulty),
+        hour -> air(hour) + during(hour, 10, 30, (hour - 240) / 240.0));
 
     assertThat(network.check()).singleElement().matches(one -> one.flag(Grade.BAD) == null);
     assertThat(texts())
@@ -115,7 +118,9 @@ class OwnSensorsTest {
   @Test
   void sunshine_a_greenhouse_and_another_height_are_no_faults() {
     hourly(TEMPERATURE, OwnSensorsTest::air);
-    hourly(TEMPERATURE.withSensor(1), hour -> air(hour) + during(hour, 20, 30, hour % 24 < 10 ? 3 : 0));
+    hourly(
+        TEMPERATURE.withSensor(1),
+        hour -> air(hour) + during(hour, 20, 30, hour % 24 < 10 ? 3 : 0));
     hourly(TEMPERATURE.withSensor(2), hour -> air(hour) + during(hour, 5, DAYS, 4));
     hourly(TEMPERATURE.withSensor(3).withLevel("9"), hour -> air(hour) + during(hour, 20, 30, 2));
 
