@@ -56,7 +56,7 @@ final class SensorPair {
           "dew_point_temperature", new Limit(2, 0),
           "relative_humidity", new Limit(10, 0),
           "surface_air_pressure", new Limit(100, 0),
-          "wind_speed", new Limit(1, 0.3));
+          "wind_speed", new Limit(1, 0.4));
 
   private static final class Sums {
     long from;
