@@ -20,6 +20,7 @@ import org.mesohub.observation.station.Located;
 import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.observation.station.StoredId;
 import org.mesohub.storage.catalog.DayEntry;
+import org.mesohub.storage.scan.AsOf;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
@@ -99,6 +100,11 @@ public interface NodeApi {
 
   /** Returns a version that includes every write acknowledged before the call. Reads no chunks. */
   Future<Version> version();
+
+  /** Finds the commit of a past state, and fails unless it can be read. */
+  default Future<AsOf.Found> findCommit(AsOf asked) {
+    return Future.failedFuture(ApiException.invalid("as-of: this node has no history"));
+  }
 
   /**
    * Returns a validator for cached data of peers. It changes whenever a peer commits, becomes

@@ -57,6 +57,7 @@ import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.catalog.DayEntry;
 import org.mesohub.storage.scan.AnswerMerge.Order;
+import org.mesohub.storage.scan.AsOf;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
@@ -382,6 +383,11 @@ record FederatedNode(
   @Override
   public Future<Set<String>> withoutEarlierValues(Selection selection) {
     return resolvedRows(selection, true).compose(local::withoutEarlierValues);
+  }
+
+  @Override
+  public Future<AsOf.Found> findCommit(AsOf asked) {
+    return local.findCommit(asked);
   }
 
   @Override

@@ -79,6 +79,7 @@ public final class QuestionCodec {
             message.getDayStarts(),
             message.getBasePeriod(),
             message.getMaxMissing(),
+            0,
             nowMicros);
     request.validate();
     return new Question.Report(request);
@@ -176,7 +177,8 @@ public final class QuestionCodec {
           case TABLE -> TableQuestionCodec.read(message.getTable());
           case QUESTION_NOT_SET -> throw Owners.declined("this release does not know its kind");
         };
-    if (question.asOfCommit() != 0) {
+    if (question.asOfCommit() != 0
+        || !(message.getReport().getAsOf() + message.getWorkbook().getAsOf()).isEmpty()) {
       throw ApiException.invalid("as_of_commit: commits are not forwarded between clusters");
     }
     return question;

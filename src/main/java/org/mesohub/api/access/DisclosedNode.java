@@ -36,6 +36,7 @@ import org.mesohub.observation.station.Disclosures;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.storage.catalog.DayEntry;
+import org.mesohub.storage.scan.AsOf;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
@@ -242,6 +243,11 @@ public record DisclosedNode(
   @Override
   public Future<Erased> erase(Selection selection, boolean dryRun) {
     return node.erase(selection, dryRun);
+  }
+
+  @Override
+  public Future<AsOf.Found> findCommit(AsOf asked) {
+    return node.findCommit(asked);
   }
 
   @Override

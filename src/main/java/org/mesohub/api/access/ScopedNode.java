@@ -33,6 +33,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.Disclosures;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.storage.catalog.DayEntry;
+import org.mesohub.storage.scan.AsOf;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
@@ -414,6 +415,11 @@ public final class ScopedNode implements NodeApi {
 
   private <T> Future<T> forbidden(String object) {
     return Future.failedFuture(scope().forbidden(object));
+  }
+
+  @Override
+  public Future<AsOf.Found> findCommit(AsOf asked) {
+    return node.findCommit(asked);
   }
 
   @Override

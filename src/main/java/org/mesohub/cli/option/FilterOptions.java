@@ -48,11 +48,7 @@ public final class FilterOptions {
           "Use the values as they were put: without flags, adjustments and, unless --qc says otherwise, checks.")
   public boolean raw;
 
-  @Option(
-      names = "--as-of",
-      paramLabel = "COMMIT",
-      description = "Read the snapshot as of this commit.")
-  long asOf;
+  @Mixin public AsOfOption past = new AsOfOption();
 
   private final ReadDefaults.Qc qcUse;
 
@@ -89,12 +85,9 @@ public final class FilterOptions {
     return Objects.requireNonNullElse(variables.value(), List.of());
   }
 
-  /** 0 for the latest commit. */
+  /** See {@link AsOfOption#commit}. */
   public long asOf() {
-    if (asOf < 0) {
-      throw CliException.usage("--as-of: expected a positive number; 'mesohub commits' lists them");
-    }
-    return asOf;
+    return past.commit();
   }
 
   /**

@@ -46,6 +46,7 @@ public final class ReadOptions {
 
   /** The same for a read that has another scope than that of the options. */
   public ZoneId zone(Console console, Scope within) {
+    resolveAsOf(console);
     ZoneOption zone = filter.keys.zone;
     if (!zone.needsStations()) {
       return zone.fixed();
@@ -64,6 +65,11 @@ public final class ReadOptions {
     try (NodeClient client = connection.connect(console)) {
       return zone.common(client, stations.build(), range, filter.asOf());
     }
+  }
+
+  /** Connects if {@code --as-of} is a time. It precedes a {@link #query}; {@link #zone} does it. */
+  public void resolveAsOf(Console console) {
+    filter.past.resolve(console, connection, filter.keys.zone.text(), output.quiet);
   }
 
   /** Connects, and checks the conditions of the rows that will be read. */

@@ -11,6 +11,7 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
+import org.mesohub.cli.option.AsOfOption;
 import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.Formats;
 import org.mesohub.cli.option.NoticeLines;
@@ -90,6 +91,7 @@ public final class ReportCommand extends ClientCommand {
   @Mixin UnitsOption units = new UnitsOption(UnitsOption.Choice.SYSTEM, "metric");
   @Mixin ZoneOption zone = new ZoneOption(ZoneOption.Use.EACH, StationZones.OWN);
   @Mixin OutputOption output = new OutputOption(Formats.REPORT);
+  @Mixin AsOfOption past = new AsOfOption();
   @Mixin StaleOption stale = new StaleOption();
   @Mixin ScopeOption scope = new ScopeOption();
 
@@ -114,6 +116,7 @@ public final class ReportCommand extends ClientCommand {
       throw CallException.lost("the response ended before its last message; try again");
     }
     Report report = ReportCodec.read(response.getReport());
+    past.requireApplied(report.commit() != 0, "a report");
     output.write(
         console,
         switch (chosen) {
@@ -142,6 +145,7 @@ public final class ReportCommand extends ClientCommand {
               dayStarts,
               basePeriod,
               maxMissing,
+              0,
               SelectionOptions.nowMicros());
       request.validate();
       return request;
@@ -169,6 +173,7 @@ public final class ReportCommand extends ClientCommand {
         .setDayStarts(dayStarts)
         .setBasePeriod(basePeriod)
         .setMaxMissing(maxMissing)
+        .setAsOf(past.text())
         .setScope(scope.value())
         .setMaxStalenessMs(stale.millis())
         .build();

@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import org.mesohub.Internal;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.ResponseReader;
+import org.mesohub.cli.option.AsOfOption;
 import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.Formats;
 import org.mesohub.cli.option.NoticeLines;
@@ -33,6 +34,7 @@ public final class WorkbookCommand extends ClientCommand {
   @Mixin ZoneOption zone = new ZoneOption(ZoneOption.Use.EACH, StationZones.OWN);
   @Mixin OutputOption output = new OutputOption(Formats.WORKBOOK);
   @Mixin ScopeOption scope = new ScopeOption();
+  @Mixin AsOfOption past = new AsOfOption();
   @Mixin StaleOption stale = new StaleOption();
 
   @Option(
@@ -59,6 +61,7 @@ public final class WorkbookCommand extends ClientCommand {
             .setLocalTo(to)
             .setUnits(units.text())
             .setZone(zone.text())
+            .setAsOf(past.text())
             .setScope(scope.value())
             .setMaxStalenessMs(stale.millis())
             .build();
@@ -71,6 +74,7 @@ public final class WorkbookCommand extends ClientCommand {
         var parts = ResponseReader.open(client, ReportServiceGrpcClient.Workbook, request)) {
       for (var part = parts.next(); part != null; part = parts.next()) {
 
+        past.requireApplied(part.getAppliesAsOf(), "a workbook");
         part.getData().writeTo(out);
         new NoticeLines(console, false).received(part.getTypedNoticesList());
       }

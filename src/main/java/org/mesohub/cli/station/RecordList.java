@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.option.AsOfOption;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.option.OutputOption;
-import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.format.RowStyle;
 import org.mesohub.http.wire.table.OutputFormat;
@@ -20,7 +20,6 @@ import org.mesohub.observation.station.Stamp;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.storage.catalog.EditCodec;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Lists records and rules, one a row, with the same columns in every command. */
 final class RecordList {
@@ -29,21 +28,7 @@ final class RecordList {
   static final class Options {
     @Mixin FormulaGuardOption guard = new FormulaGuardOption();
     @Mixin OutputOption output = new OutputOption();
-
-    @Option(
-        names = "--as-of",
-        paramLabel = "COMMIT",
-        description = "List what this cluster had at this commit.")
-    long asOf;
-
-    /** 0 for the latest commit. */
-    long asOf() {
-      if (asOf < 0) {
-        throw CliException.usage(
-            "--as-of: expected a positive number; 'mesohub commits' lists them");
-      }
-      return asOf;
-    }
+    @Mixin AsOfOption past = new AsOfOption();
   }
 
   private static final List<String> COLUMNS =

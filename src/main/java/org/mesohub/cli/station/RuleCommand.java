@@ -152,7 +152,7 @@ abstract class RuleCommand implements Callable<Integer> {
         ListEditsRequest.newBuilder()
             .addKinds(kind)
             .setWithdrawn(withdrawn)
-            .setAsOfCommit(output.asOf());
+            .setAsOfCommit(output.past.resolve(console, options.connection, times.zone, false));
     station.any().forEach(key -> request.addStations(StationArguments.selector(key)));
     if (!station.network.isEmpty()) {
       request.addNetworks(station.network);

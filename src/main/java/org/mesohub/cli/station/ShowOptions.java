@@ -39,7 +39,7 @@ final class ShowOptions {
 
   int run(Console console) {
     List<StationKey> keys = station.some();
-    long commit = output.asOf();
+    long commit = output.past.resolve(console, connection, zone, false);
     var list = new RecordList(TimeArgument.zone(zone));
     try (NodeClient client = connection.connect(console)) {
       KnownStation.Found found =

@@ -73,6 +73,7 @@ final class StatsRead {
   }
 
   private QueryRequest rows() {
+    read.resolveAsOf(console);
     return read.queryOfAllTimes().setUnits(read.filter.units.text()).build();
   }
 

@@ -38,6 +38,7 @@ public record LeaderMethod(@Nullable Right right, boolean changes, int staleness
           change(V1 + "ObservationService/Delete", Right.DELETE),
           change(V1 + "ObservationService/Revert", Right.DELETE),
           read(V1 + "ObservationService/Commits", Right.READ),
+          read(V1 + "ObservationService/FindCommit", Right.READ),
           stale(V1 + "ObservationService/Query", QueryRequest.MAX_STALENESS_MS_FIELD_NUMBER),
           stale(V1 + "ObservationService/Latest", LatestRequest.MAX_STALENESS_MS_FIELD_NUMBER),
           stale(V1 + "ObservationService/Stats", StatsRequest.MAX_STALENESS_MS_FIELD_NUMBER),

@@ -4,11 +4,13 @@ import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.Future;
 import io.vertx.grpc.server.Service;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.Principal;
@@ -23,6 +25,8 @@ import org.mesohub.proto.v1.CompactRequest;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.DeleteRequest;
 import org.mesohub.proto.v1.DeleteResponse;
+import org.mesohub.proto.v1.FindCommitRequest;
+import org.mesohub.proto.v1.FindCommitResponse;
 import org.mesohub.proto.v1.FindPutResponse;
 import org.mesohub.proto.v1.FollowRequest;
 import org.mesohub.proto.v1.LatestRequest;
@@ -39,6 +43,9 @@ import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatusRequest;
 import org.mesohub.proto.v1.TokenInfo;
 import org.mesohub.query.cache.ResultCache;
+import org.mesohub.query.context.Notices;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.query.question.PastState;
 import org.mesohub.storage.scan.Selection;
 
 /** Serves {@code mesohub.v1.ObservationService}. */
@@ -77,6 +84,7 @@ public final class ObservationApi {
         .unary("FindPut", Right.PUT, PutToken.parser(), api::findPut)
         .unary("Delete", Right.DELETE, DeleteRequest.parser(), api::delete)
         .unary("Commits", Right.READ, CommitsRequest.parser(), api::commits)
+        .unary("FindCommit", Right.READ, FindCommitRequest.parser(), api::findCommit)
         .unary("Revert", Right.DELETE, RevertRequest.parser(), api::revert)
         .serverStream("Query", Right.READ, QueryRequest.parser(), reads::query)
         .serverStream("Latest", Right.READ, LatestRequest.parser(), reads::latest)
@@ -174,6 +182,21 @@ public final class ObservationApi {
         .commits()
         .list(CommitCodec.filter(request))
         .map(CommitCodec::page);
+  }
+
+  private Future<FindCommitResponse> findCommit(Principal principal, FindCommitRequest request) {
+    if (request.getAsOf().isEmpty()) {
+      throw invalid("as_of: name a time such as 2025-07-01T12:00:00Z");
+    }
+    Notices notices = Notices.acceptingFailures();
+    ReadContext context = ReadContext.of(node, null, principal.caller(), Duration.ZERO, notices);
+    return PastState.find(
+            context, request.getAsOf(), request.getZone(), System.currentTimeMillis() * 1_000)
+        .map(found ->
+            FindCommitResponse.newBuilder()
+                .setCommit(found.commit())
+                .addAllTypedNotices(NoticeCodec.write(notices.all()))
+                .build());
   }
 
   private Future<RevertResponse> revert(Principal principal, RevertRequest request) {

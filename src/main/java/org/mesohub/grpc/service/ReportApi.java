@@ -26,6 +26,7 @@ import org.mesohub.query.cache.ResultCache;
 import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.query.question.Answerer;
+import org.mesohub.query.question.PastState;
 import org.mesohub.query.question.Question;
 import org.mesohub.query.question.ReportAnswer;
 import org.mesohub.query.question.WorkbookQuery;
@@ -45,9 +46,9 @@ public record ReportApi(CallContexts contexts, ResultCache results) {
   private void workbook(Call call, WorkbookRequest message) {
     ReadContext context =
         contexts.redirectable(call, message.getMaxStalenessMs(), message.getScope());
-    contexts
-        .answerer(call, context)
-        .workbook(QuestionCodec.read(message, System.currentTimeMillis() * 1_000))
+    Question.Workbook question = QuestionCodec.read(message, System.currentTimeMillis() * 1_000);
+    PastState.find(context, message.getAsOf(), message.getZone(), question.nowMicros())
+        .compose(past -> contexts.answerer(call, context).workbook(question.asOf(past.commit())))
         .onComplete(query -> write(call, query, context.notices()), call::fail);
   }
 
@@ -60,18 +61,20 @@ public record ReportApi(CallContexts contexts, ResultCache results) {
             WorkbookResponse.newBuilder()
                 .setData(data)
                 .setAppliesZoneAndScope(true)
+                .setAppliesAsOf(true)
                 .addAllTypedNotices(NoticeCodec.write(query.hasEnded() ? notices.all() : List.of()))
                 .build());
   }
 
   private void serve(Call call, org.mesohub.proto.v1.ReportRequest message) {
-    Question.Report question = QuestionCodec.read(message, System.currentTimeMillis() * 1_000);
+    long nowMicros = System.currentTimeMillis() * 1_000;
+    Question.Report question = QuestionCodec.read(message, nowMicros);
     Answerer answerer =
         contexts.answerer(
             call, contexts.redirectable(call, message.getMaxStalenessMs(), message.getScope()));
     Notices notices = answerer.context().notices();
-    answerer
-        .report(question)
+    PastState.find(answerer.context(), message.getAsOf(), message.getZone(), nowMicros)
+        .compose(past -> answerer.report(new Question.Report(question.request().asOf(past))))
         .compose(query -> pages(call, answerer, query))
         .onComplete(
             pages -> Outbound.pump(call, pages, e -> fail(call, notices, e)),

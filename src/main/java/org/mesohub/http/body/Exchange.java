@@ -43,6 +43,8 @@ import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.query.question.Answerer;
 import org.mesohub.query.question.LatestRange;
+import org.mesohub.query.question.PastState;
+import org.mesohub.storage.scan.AsOf;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.ReadProfile;
 import org.mesohub.storage.scan.Selection;
@@ -94,6 +96,7 @@ public final class Exchange {
   private NetworkView view = NetworkView.ALL;
   private @Nullable String token;
   private @Nullable Params params;
+  private AsOf.@Nullable Found past;
   private @Nullable Scope scope;
   private @Nullable Duration maxCopyAge;
   private @Nullable Reservation reservation;
@@ -148,8 +151,29 @@ public final class Exchange {
       acceptsPartial = PartialPolicy.allows(rc.request(), web.partialAllowed());
       completeness.allowPartial(acceptsPartial);
       maxCopyAge = PartialPolicy.maxCopyAge(rc.request());
-      route.run();
+      resolveAsOf(route);
     });
+  }
+
+  /** Routes find the number of a commit in {@code as-of}, whatever the URL has. */
+  private void resolveAsOf(Runnable route) {
+    Params given = params;
+    if (given == null || !given.has("as-of")) {
+      route.run();
+      return;
+    }
+    then(
+        PastState.find(local(), given.get("as-of"), given.get("zone"), nowMicros()),
+        found -> {
+          past = found;
+          params = given.with("as-of", Long.toString(found.commit()));
+          route.run();
+        });
+  }
+
+  /** The state that the option {@code as-of} names, or else the latest. */
+  public AsOf.Found asOf() {
+    return past == null ? new AsOf.Found(0, nowMicros(), 0) : past;
   }
 
   private Completeness completeness(boolean partialAllowed) {

@@ -49,7 +49,8 @@ public final class ReportRoutes {
                   (routes, e) -> routes.serve(e, ReportJson.MEDIA_TYPE, ReportJson::of))));
 
   private void serve(Exchange exchange, String mediaType, Function<Report, byte[]> render) {
-    ReportRequest request = ReportParams.request(exchange.params(), exchange.nowMicros());
+    ReportRequest request =
+        ReportParams.request(exchange.params(), exchange.nowMicros()).asOf(exchange.asOf());
     request.validate();
     exchange
         .respond()

@@ -109,6 +109,13 @@ public final class Params {
     return new Params(resolved);
   }
 
+  /** Returns a copy with another value of a parameter. */
+  public Params with(String name, String value) {
+    var changed = new LinkedHashMap<>(values);
+    changed.put(name, value);
+    return new Params(changed);
+  }
+
   /** Whether a parameter is there with a value. */
   public boolean has(String name) {
     return !get(name).isEmpty();

@@ -57,6 +57,7 @@ import org.mesohub.query.local.StationDirectory;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.catalog.DayEntry;
 import org.mesohub.storage.catalog.NameRegisters;
+import org.mesohub.storage.scan.AsOf;
 import org.mesohub.storage.scan.ChunkSource;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
@@ -326,6 +327,11 @@ public final class LocalNode implements NodeApi {
         query.selection(),
         rows -> parts.retrieval.prepare(selecting(query, rows), latest),
         PreparedRead::close);
+  }
+
+  @Override
+  public Future<AsOf.Found> findCommit(AsOf asked) {
+    return translated(parts.retrieval.pinned(asked::find));
   }
 
   @Override

@@ -34,6 +34,21 @@ public enum ReadCode implements Code {
       Remedy.of(
           "mesohub peer status lists the shared networks", "the Cluster page lists the partners")),
 
+  // Past states.
+  COMMIT_OF_TIME(NOTE, "as of {time}: commit {commit}", Remedy.NONE),
+  COMMIT_OF_TIME_UNSURE(
+      WARNING,
+      "as of {time}: commit {commit} is read, but up to {count} more, from the last six hours before that time, may be missing, because their times are no longer kept",
+      Remedy.everywhere("cite the commit, and not the time")),
+  PAST_OF_OTHER_CLUSTER(
+      ERROR,
+      "'{name}' is of another cluster, and only the owner of a station has its history",
+      Remedy.everywhere("ask that cluster, or select only this cluster's stations")),
+  PAST_WITHOUT_PEERS(
+      WARNING,
+      "other clusters may have rows or rules of these stations, which a past commit does not include",
+      Remedy.NONE),
+
   // Networks whose indoor sensors are withheld.
   HISTORY_WITHHELD(
       WARNING,

@@ -45,6 +45,7 @@ import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.storage.catalog.DayEntry;
+import org.mesohub.storage.scan.AsOf;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
@@ -430,6 +431,10 @@ public final class ReadContext {
 
   public Future<Set<String>> networksListedAs(Set<String> names) {
     return read(node -> node.networksListedAs(names));
+  }
+
+  public Future<AsOf.Found> findCommit(AsOf asked) {
+    return read(node -> node.findCommit(asked));
   }
 
   public Future<NodeApi.Version> version() {

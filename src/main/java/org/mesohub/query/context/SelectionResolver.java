@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
@@ -50,6 +51,10 @@ final class SelectionResolver {
   private final ReadContext context;
   private final Selection asked;
   private final long asOfCommit;
+
+  /** Whether it reads a past commit, although its client expects the stations of peers too. */
+  private final boolean missesPeers;
+
   private final PeerStations peers;
 
   /** The stored name of each network that is named. */
@@ -72,6 +77,7 @@ final class SelectionResolver {
     this.context = asOfCommit == 0 ? context : context.local();
     this.asked = asked;
     this.asOfCommit = asOfCommit;
+    this.missesPeers = asOfCommit != 0 && context.scope() != Scope.LOCAL;
     this.peers = context.peerStations();
   }
 
@@ -265,7 +271,33 @@ final class SelectionResolver {
         .toList();
   }
 
+  /** Throws for a name of a peer's of which this cluster has no copy. */
+  private void refuseNamesOfPeers() {
+    Predicate<String> isOfPeer =
+        name -> QualifiedName.isQualified(stored(name)) || peers.networks().contains(stored(name));
+    Stream<String> stations =
+        asked.stations().stream()
+            .filter(
+                one -> named(one).noneMatch(key -> !isPartners(key) || hasOwnRows(List.of(key))))
+            .filter(one ->
+                QualifiedName.isQualified(stored(one.network()))
+                    || ids(one)
+                        .flatMap(peers::withId)
+                        .anyMatch(key ->
+                            one.network().isEmpty() || stored(one.network()).equals(key.network())))
+            .map(UnknownNames::spelling);
+    Stream.concat(stations, absentNetworks().stream().filter(isOfPeer))
+        .findFirst()
+        .ifPresent(name -> {
+          throw new ApiException(
+              ApiException.Reason.INVALID, ReadCode.PAST_OF_OTHER_CLUSTER.of(name));
+        });
+  }
+
   private Future<?> reportAbsent() {
+    if (missesPeers && isSearched) {
+      refuseNamesOfPeers();
+    }
     var absentNetworks = new ArrayList<>(absentNetworks());
     var absentStations = new ArrayList<>(absentStations());
     if (absentNetworks.isEmpty() && absentStations.isEmpty()) {

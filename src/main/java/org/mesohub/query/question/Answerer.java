@@ -137,8 +137,7 @@ public record Answerer(
         .compose(selected -> {
           Supplier<Future<ReportQuery>> fromRows =
               () ->
-                  context
-                      .stations(selected.selection())
+                  SelectedStations.ofProduct(context, selected.selection(), question.asOfCommit())
                       .compose(listed ->
                           ReportQuery.of(
                               context, question.request(), listed, networks, workspaces));

@@ -182,6 +182,11 @@ public sealed interface Question {
     public Selection selection() {
       return request.selection();
     }
+
+    @Override
+    public long asOfCommit() {
+      return request.asOfCommit();
+    }
   }
 
   /**
@@ -202,6 +207,18 @@ public sealed interface Question {
     @Override
     public List<String> variables() {
       return options.variables;
+    }
+
+    @Override
+    public long asOfCommit() {
+      return options.asOfCommit;
+    }
+
+    /** The same workbook at a commit; 0 for the latest. */
+    public Workbook asOf(long commit) {
+      StatisticsOptions past = options();
+      past.asOfCommit = commit;
+      return new Workbook(past, nowMicros);
     }
 
     @Override

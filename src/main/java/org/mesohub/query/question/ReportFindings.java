@@ -40,14 +40,23 @@ record ReportFindings(List<String> events, List<Notice> notices) {
    * @param variant the station's listing and the caller's view
    */
   static Future<ReportFindings> of(
-      ReadContext context, Selection rows, String variant, Supplier<Workspace> workspaces) {
+      ReadContext context,
+      Selection rows,
+      long asOfCommit,
+      String variant,
+      Supplier<Workspace> workspaces) {
     ReadContext local = context.aside().local();
+    Query.Builder values = Query.builder(rows).asOfCommit(asOfCommit);
     return context
         .asksPeers(rows)
         .compose(remote ->
-            remote
-                ? check(context, rows, workspaces)
-                : RecentFindings.of(local, rows, variant, () -> check(local, rows, workspaces)))
+            remote && asOfCommit == 0
+                ? check(context, values, workspaces)
+                : RecentFindings.of(
+                    local,
+                    rows,
+                    variant + " " + asOfCommit,
+                    () -> check(local, values, workspaces)))
         .map(ReportFindings::summarize)
         .otherwise(e -> new ReportFindings(List.of(), List.of(unchecked(e))));
   }
@@ -57,9 +66,9 @@ record ReportFindings(List<String> events, List<Notice> notices) {
   }
 
   private static Future<List<Event>> check(
-      ReadContext context, Selection rows, Supplier<Workspace> workspaces) {
+      ReadContext context, Query.Builder rows, Supplier<Workspace> workspaces) {
     var done = new CompletableFuture<Void>().completeOnTimeout(null, SECONDS_MAX, TimeUnit.SECONDS);
-    return events(context, Query.builder(rows), workspaces, done);
+    return events(context, rows, workspaces, done);
   }
 
   /** All unreviewed events. Fails if some may be missing, or if {@code done} completes first. */

@@ -99,7 +99,8 @@ final class ReportQuery implements ReportAnswer {
 
     // Only the end of a record within reach of the period decides whether an event is ongoing.
     long end = Math.min(site.rows().toMicros(), checked.range().toMicros() + 3 * Day.MICROS);
-    return ReportFindings.of(context, checked, view.key() + " " + end, workspaces)
+    return ReportFindings.of(
+            context, checked, request.asOfCommit(), view.key() + " " + end, workspaces)
         .map(findings -> new Subject(request, site, network, view.key(), findings))
         .compose(subject ->
             StatisticsQuery.of(context, new Question.Statistics(options, request.nowMicros()))
@@ -157,23 +158,36 @@ final class ReportQuery implements ReportAnswer {
       this.vertx = vertx;
       this.workspaces = workspaces;
       this.name = read.name();
-      this.commit = read.commit();
+      long asOf = subject.request.asOfCommit();
+      this.commit = asOf == 0 ? read.commit() : asOf;
       this.memory = workspaces.get();
     }
 
     @Override
     public <T> Future<T> encode(Function<Report, T> encoder) {
-      return withoutNotices(
-          network -> network,
-          report -> encoder.apply(report.withNotices(Notice.texts(context.notices().all()))));
+      long asOf = subject.request.asOfCommit();
+      return SelectedStations.isCitable(
+              context, subject.site.selection(), asOf, Stream.of(subject.site.key()))
+          .compose(isCitable ->
+              assemble(
+                  network -> network,
+                  isCitable ? commit : 0,
+                  report ->
+                      encoder.apply(report.withNotices(Notice.texts(context.notices().all())))));
     }
 
     /**
-     * As {@link #encode}, but leaves the notices in the context alone.
+     * As {@link #encode}, but for another cluster: it leaves the notices in the context alone, and
+     * names no commit.
      *
      * @param shownAs the reader's name for a network
      */
     <T> Future<T> withoutNotices(UnaryOperator<String> shownAs, Function<Report, T> encoder) {
+      return assemble(shownAs, 0, encoder);
+    }
+
+    private <T> Future<T> assemble(
+        UnaryOperator<String> shownAs, long cited, Function<Report, T> encoder) {
       StationKey key = subject.site.key();
       var shown = new StationKey(shownAs.apply(key.network()), key.station());
       Future<Void> read = Future.succeededFuture();
@@ -181,8 +195,8 @@ final class ReportQuery implements ReportAnswer {
         read = read.compose(previous -> read(options));
       }
       return read.compose(drained -> rules())
-          .compose(
-              rules -> vertx.executeBlocking(() -> encoder.apply(report(rules, shown)), false));
+          .compose(rules ->
+              vertx.executeBlocking(() -> encoder.apply(report(rules, shown, cited)), false));
     }
 
     private Future<Void> read(StatisticsOptions options) {
@@ -225,7 +239,7 @@ final class ReportQuery implements ReportAnswer {
           .map(entries -> entries.stream().map(StationEdits.Entry::edit).toList());
     }
 
-    private Report report(List<Edit> rules, StationKey shown) {
+    private Report report(List<Edit> rules, StationKey shown, long cited) {
       var sources = new AnswerSources();
       var peers = new LinkedHashMap<String, PeerOutcome>();
       for (StatisticsResult one : finished) {
@@ -255,7 +269,8 @@ final class ReportQuery implements ReportAnswer {
               finished.stream().mapToLong(StatisticsResult::removedValues).sum(),
               notices.failures().stream().map(PeerOutcome::cluster).toList(),
               List.of(),
-              subject.findings.events());
+              subject.findings.events(),
+              cited);
       try {
         return found(() -> Report.of(subject.request, rows, provenance, shown));
       } finally {

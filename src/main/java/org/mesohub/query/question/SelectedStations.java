@@ -2,10 +2,16 @@ package org.mesohub.query.question;
 
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.observation.QualifiedName;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.ReadCode;
 import org.mesohub.observation.station.Located;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.BoundingBox;
@@ -38,6 +44,57 @@ final class SelectedStations {
     BoundingBox box = selection.bbox();
     return (asOfCommit == 0 ? context.stations(named) : context.stationsAsOf(named, asOfCommit))
         .map(listed -> inside(candidates(listed, box), box));
+  }
+
+  /**
+   * The stations of a report or a workbook. At a past commit it refuses a partner's, since a copy
+   * does not have the history of its owner.
+   *
+   * @param asOfCommit 0 for the latest
+   */
+  static Future<List<StationInfo>> ofProduct(
+      ReadContext context, Selection selection, long asOfCommit) {
+    if (asOfCommit == 0) {
+      return context.stations(selection);
+    }
+    return context
+        .stationsAsOf(selection, asOfCommit)
+        .compose(listed -> {
+          for (StationInfo one : listed) {
+            if (one.rows() > 0 && QualifiedName.isQualified(one.key().network())) {
+              throw new ApiException(
+                  ApiException.Reason.INVALID,
+                  ReadCode.PAST_OF_OTHER_CLUSTER.of(one.key().toString()));
+            }
+          }
+          // A bare id means the stations that were found, and no namesake at a peer.
+          Set<String> networks =
+              listed.stream().map(one -> one.key().network()).collect(Collectors.toSet());
+          return context
+              .asksPeers(
+                  selection.stations().isEmpty() ? selection : selection.withNetworks(networks))
+              .map(asks -> {
+                if (asks) {
+                  context.notices().add(ReadCode.PAST_WITHOUT_PEERS.of());
+                }
+                return listed;
+              });
+        });
+  }
+
+  /**
+   * Whether the commit that a product reads determines it, so that the product can name it.
+   *
+   * @param listed its stations
+   */
+  static Future<Boolean> isCitable(
+      ReadContext context, Selection selection, long asOfCommit, Stream<StationKey> listed) {
+    if (asOfCommit != 0) {
+      return Future.succeededFuture(true);
+    }
+    return listed.anyMatch(key -> QualifiedName.isQualified(key.network()))
+        ? Future.succeededFuture(false)
+        : context.asksPeers(selection).map(asks -> !asks);
   }
 
   /** Spares the timelines of the many stations that never were inside a box. */

@@ -38,6 +38,9 @@ public final class WorkbookQuery {
   private final Future<Supplier<Future<byte[]>>> parts;
   private boolean ended;
 
+  /** The one that the workbook names; 0 if other clusters contribute. */
+  private volatile long commit;
+
   /**
    * Starts to read, on an event loop. Throws {@link InvalidQueryException}.
    *
@@ -73,10 +76,21 @@ public final class WorkbookQuery {
 
   private Future<Supplier<Future<byte[]>>> read(Question.Workbook question) {
     closed.thenRun(context.hold());
-    return context
-        .stations(question.selection())
+    return SelectedStations.ofProduct(context, question.selection(), question.asOfCommit())
         .map(listed -> known(listed, context.canonical(question.selection())))
+        .compose(listed -> cite(question, listed).map(listed))
         .compose(listed -> statistics(question.nowMicros()).compose(input -> read(listed, input)));
+  }
+
+  private Future<Long> cite(Question.Workbook question, List<StationInfo> listed) {
+    long asOf = question.asOfCommit();
+    Stream<StationKey> keys = listed.stream().filter(one -> one.rows() > 0).map(StationInfo::key);
+    return SelectedStations.isCitable(context, question.selection(), asOf, keys)
+        .compose(isCitable ->
+            isCitable && asOf == 0
+                ? context.version().map(version -> version.commit())
+                : Future.succeededFuture(asOf))
+        .map(cited -> commit = cited);
   }
 
   /** The statistics come first: they may be too large, and the checks take much longer. */
@@ -153,7 +167,7 @@ public final class WorkbookQuery {
           "these stations have no temperature or rain on a finished day of these dates; choose other dates");
     }
     context.notices().addAll(input.notices());
-    return book.finish(input.sources(), networks, Notice.texts(context.notices().all()));
+    return book.finish(input.sources(), networks, Notice.texts(context.notices().all()), commit);
   }
 
   private void requireAll() {

@@ -74,11 +74,13 @@ final class WorkbookReads {
     var done =
         new CompletableFuture<Void>().completeOnTimeout(null, CHECK_SECONDS_MAX, TimeUnit.SECONDS);
     closed.whenComplete((value, failure) -> done.complete(null));
-    Query.Builder values = Query.builder(request.statistics().selection).variables(CHECKED);
+    StatisticsOptions daily = request.statistics();
+    Query.Builder values =
+        Query.builder(daily.selection).variables(CHECKED).asOfCommit(daily.asOfCommit);
     Query marked = values.quality(Quality.MARK).build();
     Supplier<Future<List<Event>>> check =
         () -> ReportFindings.events(context, values, spaces, done);
-    String variant = "workbook " + context.view().key();
+    String variant = "workbook " + context.view().key() + " " + daily.asOfCommit;
     return readSuspects(marked, into.suspects, done)
         .compose(read -> context.hasPeers())
         .compose(hasPeers ->

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Bisection;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.RecordedPut;
 import org.mesohub.proto.internal.v1.Repeats;
@@ -49,6 +50,13 @@ public record Journal(TreePMap<Long, ByteString> records, long bytes) {
   public @Nullable CommitRecord atOrBefore(long commit) {
     Map.Entry<Long, ByteString> entry = records.floorEntry(commit);
     return entry == null ? null : parse(entry.getValue());
+  }
+
+  /** The newest record at or before a time; null for none. */
+  @Nullable CommitRecord upTo(long timeMicros) {
+    List<ByteString> all = List.copyOf(records.values());
+    int later = Bisection.first(0, all.size(), i -> parse(all.get(i)).getTimeUs() > timeMicros);
+    return later == 0 ? null : parse(all.get(later - 1));
   }
 
   /** The commits of a put, ascending; only one that replaces its source has several. */

@@ -32,9 +32,20 @@ public record Restorations(List<Restoration> list) {
     return list.stream()
         .filter(one -> one.getBackupCommit() < commit && commit < one.getCommit())
         .findFirst()
-        .map(one ->
-            "it was lost when the cluster was restored from a backup of commit %d; the next commit is %d"
-                .formatted(one.getBackupCommit(), one.getCommit()));
+        .map(Restorations::describe);
+  }
+
+  /** As {@link #loss}, for the state at a time after a backup and before its restore. */
+  public Optional<String> lossAt(long micros) {
+    return list.stream()
+        .filter(one -> one.getBackupTimeUs() < micros && micros < one.getTimeUs())
+        .findFirst()
+        .map(Restorations::describe);
+  }
+
+  private static String describe(Restoration one) {
+    return "it was lost when the cluster was restored from a backup of commit %d; the next commit is %d"
+        .formatted(one.getBackupCommit(), one.getCommit());
   }
 
   /** Whether a time lies between a backup and its restore, so that its changes were lost. */
@@ -54,6 +65,15 @@ public record Restorations(List<Restoration> list) {
         .findFirst()
         .map(Restoration::getCluster)
         .orElse(current);
+  }
+
+  /** The commit before another, which is that of the backup for a restore. */
+  public long previous(long commit) {
+    return list.stream()
+        .filter(one -> one.getCommit() == commit)
+        .mapToLong(Restoration::getBackupCommit)
+        .findAny()
+        .orElse(commit - 1);
   }
 
   /** How many numbers were skipped. */

@@ -1,6 +1,10 @@
 package org.mesohub.storage.catalog;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Bisection;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.Repeats;
@@ -27,9 +31,10 @@ public record Retention(
     Restorations restorations) {
   /**
    * Least time between two marks, microseconds. A floor found by them is that much too low at most;
-   * ten years of marks take about half a megabyte.
+   * ten years of marks take about half a megabyte. The commits between two marks were all made less
+   * than this after the first.
    */
-  static final long MARKS_APART_MICROS = 6L * 3600 * 1_000_000;
+  public static final long MARKS_APART_MICROS = 6L * 3600 * 1_000_000;
 
   /** A commit and its leader-stamped time. */
   public record Mark(long commit, long timeMicros) {}
@@ -52,6 +57,28 @@ public record Retention(
   public long commitAt(long timeMicros) {
     int later = Bisection.first(0, marks.size(), i -> marks.get(i).timeMicros > timeMicros);
     return later == 0 ? 0 : reversals.floorAtMost(marks.get(later - 1).commit);
+  }
+
+  /** The last commit that the marks or the journal date at or before a time. */
+  public Optional<Mark> datedUpTo(long timeMicros) {
+    int later = Bisection.first(0, marks.size(), i -> marks.get(i).timeMicros > timeMicros);
+    return Stream.concat(
+            marks.subList(Math.max(0, later - 1), later).stream(), mark(journal.upTo(timeMicros)))
+        .max(Comparator.comparingLong(Mark::commit));
+  }
+
+  /** The first later commit that the marks or the journal date. */
+  public Optional<Mark> datedAfter(long commit) {
+    int later = Bisection.first(0, marks.size(), i -> marks.get(i).commit > commit);
+    Long next = journal.records().higherKey(commit);
+    return Stream.concat(
+            marks.subList(later, Math.min(later + 1, marks.size())).stream(),
+            mark(next == null ? null : journal.get(next)))
+        .min(Comparator.comparingLong(Mark::commit));
+  }
+
+  private static Stream<Mark> mark(@Nullable CommitRecord record) {
+    return Stream.ofNullable(record).map(one -> new Mark(one.getCommit(), one.getTimeUs()));
   }
 
   /**

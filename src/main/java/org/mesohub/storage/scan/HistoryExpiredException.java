@@ -4,6 +4,10 @@ package org.mesohub.storage.scan;
 public final class HistoryExpiredException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
+  HistoryExpiredException(String message) {
+    super(message);
+  }
+
   public HistoryExpiredException(long asOfCommit, long floor) {
     super(
         "as of commit %d: snapshots before commit %d are not retained (history); the oldest readable is"

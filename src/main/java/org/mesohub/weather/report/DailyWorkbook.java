@@ -226,9 +226,16 @@ public final class DailyWorkbook {
     return zones.isEmpty();
   }
 
-  /** Writes the sheet About, and returns the last bytes of the file. */
+  /**
+   * Writes the sheet About, and returns the last bytes of the file.
+   *
+   * @param commit the one whose values it has; 0 for none
+   */
   public byte[] finish(
-      AnswerSources sources, Function<String, NetworkDescription> networks, List<String> notices)
+      AnswerSources sources,
+      Function<String, NetworkDescription> networks,
+      List<String> notices,
+      long commit)
       throws IOException {
     days.finish();
     Worksheet about = book.newWorksheet("About");
@@ -252,6 +259,7 @@ public final class DailyWorkbook {
     }
     sources.list().forEach(one -> note(about, "Source", one.cluster(), one.source()));
     note(about, "Source", sources.hasMore() ? "Others are not listed." : "");
+    note(about, "Commit", commit == 0 ? "" : Long.toString(commit));
     book.finish();
     return pending.toByteArray();
   }

@@ -22,6 +22,7 @@ import org.mesohub.weather.statistics.StatisticsRow;
  * @param parts the days of the month, or the months of the year
  * @param summaries small tables of the whole period
  * @param details tables with a row for each day or month
+ * @param commit the one whose figures it has; 0 if other clusters have contributed
  */
 public record Report(
     String station,
@@ -31,7 +32,8 @@ public record Report(
     List<Period> parts,
     List<Table> summaries,
     List<Table> details,
-    List<Note> notes) {
+    List<Note> notes,
+    long commit) {
 
   /**
    * What is known about the rows that were read.
@@ -50,7 +52,8 @@ public record Report(
       long removedValues,
       List<String> missingClusters,
       List<String> notices,
-      List<String> findings) {}
+      List<String> findings,
+      long commit) {}
 
   /**
    * A day, month or year.
@@ -135,7 +138,8 @@ public record Report(
         climate.parts.stream().map(ClimateFigures.Period::result).toList(),
         tables.summaries(),
         tables.details(),
-        text.notes());
+        text.notes(),
+        provenance.commit);
   }
 
   /** Adds notices to a report that was made without them. */
@@ -148,13 +152,15 @@ public record Report(
         parts,
         summaries,
         details,
-        ReportText.withNotices(notes, notices));
+        ReportText.withNotices(notes, notices),
+        commit);
   }
 
   public Report withNoteTexts(UnaryOperator<String> change) {
     List<Note> changed =
         notes.stream().map(note -> new Note(note.topic, change.apply(note.text))).toList();
-    return new Report(station, heading, warnings, period, parts, summaries, details, changed);
+    return new Report(
+        station, heading, warnings, period, parts, summaries, details, changed, commit);
   }
 
   public List<Table> tables() {

@@ -18,6 +18,7 @@ import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.Noticed;
 import org.mesohub.observation.notice.Severity;
 import org.mesohub.observation.station.Period;
+import org.mesohub.storage.scan.AsOf;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.StationTimeline;
@@ -26,7 +27,11 @@ import org.mesohub.weather.statistics.StatisticsOptions;
 import org.mesohub.weather.statistics.index.BasePeriod;
 import org.mesohub.weather.statistics.index.IndexRequest;
 
-/** The options of a report as users write them. Empty texts choose the defaults. */
+/**
+ * The options of a report as users write them. Empty texts choose the defaults.
+ *
+ * @param asOfCommit 0 for the latest
+ */
 public record ReportRequest(
     String station,
     String month,
@@ -36,6 +41,7 @@ public record ReportRequest(
     String dayStarts,
     String basePeriod,
     String maxMissing,
+    long asOfCommit,
     long nowMicros) {
 
   private static final String YEAR = "(1[89]|2[01])[0-9]{2}";
@@ -119,7 +125,22 @@ public record ReportRequest(
     boolean isBare = other.network().isEmpty() && !other.station().contains("/");
     String name = isBare ? other.station() : other.network() + "/" + other.station();
     return new ReportRequest(
-        name, month, year, units, zone, dayStarts, basePeriod, maxMissing, nowMicros);
+        name, month, year, units, zone, dayStarts, basePeriod, maxMissing, asOfCommit, nowMicros);
+  }
+
+  /** The same request at a past state, whose clock decides which days are finished. */
+  public ReportRequest asOf(AsOf.Found past) {
+    return new ReportRequest(
+        station,
+        month,
+        year,
+        units,
+        zone,
+        dayStarts,
+        basePeriod,
+        maxMissing,
+        past.commit(),
+        past.clockMicros());
   }
 
   /** All times of the station that the request names. */
@@ -303,6 +324,7 @@ public record ReportRequest(
     options.zone = zone;
     options.dayStarts = dayStarts;
     options.maxMissing = maxMissing;
+    options.asOfCommit = asOfCommit;
     return options;
   }
 }

@@ -211,13 +211,19 @@ final class ReportText {
                     new Note("Sources", sources()),
                     new Note("Licence", licences()),
                     new Note("Cite as", joined(" ", network.citation(), doi)),
-                    new Note(
-                        "Compiled",
-                        DATE.format(climate.request.today(climate.zone)) + ", by Mesohub.")))
+                    new Note("Compiled", compiled())))
             .flatMap(some -> some)
             .filter(note -> !note.text().isEmpty())
             .toList();
     return withNotices(notes, provenance.notices());
+  }
+
+  private String compiled() {
+    String date = DATE.format(climate.request.today(climate.zone));
+    String commit = provenance.commit() == 0 ? "" : ", from commit " + provenance.commit();
+    return climate.request.asOfCommit() == 0
+        ? date + ", by Mesohub" + commit + "."
+        : "By Mesohub" + commit + ", as of " + date + ".";
   }
 
   /** Notices follow the notes that explain the figures. */

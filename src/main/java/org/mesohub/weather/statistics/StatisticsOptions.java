@@ -117,7 +117,10 @@ public final class StatisticsOptions {
       stats = "Limits between the speed classes of the wind rose, in the unit of the result.")
   public List<Double> speeds = List.of();
 
-  @Declared(name = "as-of", common = true, help = "Read the snapshot as of this commit.")
+  @Declared(
+      name = "as-of",
+      common = true,
+      help = "Read what this cluster had at a commit or a time.")
   public long asOfCommit;
 
   @Declared(

@@ -10,6 +10,8 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipFile;
@@ -33,6 +35,7 @@ class ReadOptionsIT {
   @TempDir static Path folder;
   private static NodeFixture node;
   private static long firstCommit;
+  private static Instant afterFirst;
 
   private record Run(int exit, String out, String err) {}
 
@@ -47,6 +50,7 @@ class ReadOptionsIT {
             um,UM01,2018-03-11T09:00:00Z,95,52
             um,UM02,2017-01-01T00:00:00Z,10,
             """);
+    afterFirst = Instant.now().truncatedTo(ChronoUnit.MICROS);
     put(
         "um,UM01,2018-03-11T09:00:00Z,104,52\num,UM01,2018-05-01T00:00:00Z,60,53\num,UM03,2018-05-01T00:00:00Z,1,\n");
   }
@@ -103,6 +107,29 @@ class ReadOptionsIT {
   @Test
   void a_range_that_ends_at_time_0_is_bounded() {
     assertThat(ok("days --from 1970 --to 1970").out).hasLineCount(1);
+  }
+
+  @Test
+  void an_earlier_time_is_read_as_its_commit() {
+    for (String command :
+        List.of("get", "latest", "stats -v TMPF", "indices -i TXx", "check", "flag --list")) {
+      Run byTime = ok(command + " --as-of " + afterFirst);
+      assertThat(byTime.out).isEqualTo(ok(command + " --as-of FIRST").out);
+      assertThat(byTime.err).containsOnlyOnce("Z: commit " + firstCommit + "\n");
+    }
+    assertThat(ok("get --as-of now").out).isEqualTo(ok("get").out);
+    assertThat(ok("export DIR/then --package --as-of " + afterFirst).out)
+        .contains("4 rows at commit " + firstCommit);
+    assertThat(ok("report -s UM01 --month 2018-03 -f table --as-of " + afterFirst).out)
+        .contains("from commit " + firstCommit + ", as of");
+    assertThat(node.page("/stats?var=TMPF&stat=max&every=all&as-of=" + afterFirst))
+        .contains(",95.0,");
+    for (String command : List.of("get", "report -s UM01", "workbook -o DIR/none.xlsx")) {
+      Run early = run(false, command + " --as-of 2020-01-01");
+      assertThat(early.exit).isEqualTo(4);
+      assertThat(early.err).contains("the history of this cluster begins later");
+    }
+    assertThat(run(false, "get --as-of June").exit).isEqualTo(2);
   }
 
   @Test

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.node.CapturedLog;
+import org.mesohub.node.CitedCommit;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.HttpProbe.Reply;
 import org.mesohub.node.NodeFixture;
@@ -226,7 +227,8 @@ class OwnerAnswersIT {
     if (text.contains("@lab")) {
       assertThat(text).as("the owner's name for its network").doesNotContain("demo/");
     }
-    return text.replace("demo@lab", "demo")
+    return CitedCommit.removedFrom(text)
+        .replace("demo@lab", "demo")
         .replace("uni@hub", "uni")
         .replaceAll("(?s)\"mesohub_sources.*?(,\\s*\"summary|$)|,\"peers\":.*", "")
         .replaceAll("<row r=\"\\d+\"><c [^>]*><is><t>(Source|Licence of).*?</row>", "");
@@ -286,6 +288,27 @@ class OwnerAnswersIT {
   void stations_of_two_owners_are_pooled_from_their_statistics() {
     String url = "/stats.csv?var=temp&by=all&" + DAYS;
     assertThat(body("farm", url)).isEqualTo(body("one", url));
+  }
+
+  @Test
+  void only_the_owner_names_a_commit_and_has_the_past() {
+    String report = "/report.json?station=VALD&month=" + MONTH;
+    for (String at : List.of("hub", "store")) {
+      assertThat(get(at, report).text()).contains("\"commit\":0}").doesNotContain("from commit");
+      for (String command :
+          List.of("report -s VALD", "workbook -n demo@lab -o " + scratch + "/w.xlsx")) {
+        assertThat(all.refused(at, command + " --as-of now")).contains("only the owner");
+      }
+    }
+    for (String command :
+        List.of("get -s VALD", "stats -v temp -n demo", "check -s demo@lab/VALD")) {
+      assertThat(all.refused("hub", command + " --as-of 1")).contains("only the owner");
+    }
+    for (String at : List.of("one", "hub")) {
+      String own = at.equals("one") ? report : report.replace("VALD", "ROOF");
+      assertThat(get(at, own).expect(200).text()).contains("from commit");
+      assertThat(get(at, own + "&as-of=now").expect(200).text()).doesNotContain("other clusters");
+    }
   }
 
   @Test

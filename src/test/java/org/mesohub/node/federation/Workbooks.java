@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** Reads Excel files for comparison. */
-final class Workbooks {
+public final class Workbooks {
   private Workbooks() {}
 
   /** The XML of all sheets and styles. */
-  static String sheets(byte[] workbook, Path scratch) {
+  public static String sheets(byte[] workbook, Path scratch) {
     var text = new StringBuilder();
     try (FileSystem zip =
             FileSystems.newFileSystem(Files.write(scratch.resolve("workbook.zip"), workbook));

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.mesohub.node.CitedCommit;
 
 /** What release 0.5.0 responded, kept whole so that a failure can show the difference. */
 final class Responses {
@@ -49,9 +50,11 @@ final class Responses {
 
   /**
    * Returns a response as a program reads it that was written for the released one: JSON without
-   * the members that have been added since. Other content is unchanged, except today's date.
+   * the members that have been added since. Other content is unchanged, except today's date and the
+   * commit that a product names.
    */
-  static String asReleased(String response, String released) {
+  static String asReleased(String whole, String released) {
+    String response = CitedCommit.removedFrom(whole);
     String[] parts = response.split("\n", 2);
     String[] releasedParts = released.split("\n", 2);
     if (!parts[0].equals(releasedParts[0]) || !parts[0].matches(".*[/+]json(;.*)?")) {

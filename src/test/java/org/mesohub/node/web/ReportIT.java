@@ -39,6 +39,7 @@ import org.mesohub.api.config.ConfigFile;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.access.Client;
+import org.mesohub.node.federation.Workbooks;
 import org.tukaani.xz.XZInputStream;
 
 /** Reports of a node whose clock shows 11 June 2024, against a plain oracle and NOAA's figures. */
@@ -53,7 +54,7 @@ class ReportIT {
       security:
         anonymous: [read]
         tokens:
-          - {principal: ops, token: ops-token, rights: [read, put, curate]}
+          - {principal: ops, token: ops-token, rights: [read, put, delete, curate, admin]}
           - {principal: guest, token: guest-token, rights: [read], networks: [other]}
       """;
   private static final String[] OPS = {"authorization", "Bearer ops-token"};
@@ -143,6 +144,54 @@ class ReportIT {
                     .thenComparing(Comparator.naturalOrder()))
             .orElseThrow();
     return List.of(tenths(element.applyAsInt(DAYS.get(date))), Integer.toString(date.getYear()));
+  }
+
+  @Test
+  void aReportAndAWorkbookNameTheirCommitAndAreTheSameAtItLater() {
+    String heading = "network,station,time,air_temperature[Cel]," + RAIN;
+    var csv = new StringBuilder(heading);
+    for (int hour = 0; hour < 33 * 24; hour++) {
+      Instant time = Instant.parse("2023-02-28T00:00:00Z").plusSeconds(3600L * hour);
+      csv.append(
+          "\npast,P,%s,%d,%d".formatted(time, hour == 300 ? 44 : hour % 24 / 2, hour % 24 / 23));
+    }
+    cli.ok("put -", csv + "\n");
+    cli.ok("station set past/P --name Before --time-zone UTC");
+    String days = " --from 2023-03-0%dT00:00Z --to 2023-03-0%dT00:00Z --reason test";
+    cli.ok("adjust -s past/P -v air_temperature --offset 1Cel" + days.formatted(2, 3));
+    long adjusted = node.status().getCommit();
+    String report = "/report.json?station=past/P&month=2023-03";
+    String workbook = "/workbook.xlsx?station=past/P&from=2023-03&to=2023-04";
+    var signed = new JsonObject(http.get(report, OPS).expect(200).text());
+    String sheets = Workbooks.sheets(http.get(workbook, OPS).expect(200).bytes(), folder);
+    assertThat(signed.getLong("commit")).isEqualTo(adjusted);
+    assertThat(signed.encode()).contains("from commit " + adjusted + ".", "Unreviewed");
+    assertThat(sheets).containsPattern(">Commit<.*>" + adjusted + "<");
+
+    cli.ok("revert --yes --commit " + adjusted);
+    cli.ok(
+        "flag -s past/P -v air_temperature --as bad --from 2023-03-12T00:00Z --to 2023-03-14T00:00Z --reason later");
+    cli.ok(
+        "put -",
+        heading
+            + ",wind_speed[m/s]\npast,P,2023-03-20T12:00Z,20,9,3\npast,P,2022-03-20T12:00Z,20,9,3\n");
+    cli.ok("delete -s past/P --from 2023-03-25T00:00Z --to 2023-03-27T00:00Z --yes");
+    cli.ok("station set past/P --name After --time-zone Asia/Tokyo");
+    cli.ok("station rename past/P Q");
+    cli.ok("compact");
+
+    assertThat(http.get(report, OPS).text()).contains("After").doesNotContain("Before");
+    String asOf = "&as-of=" + adjusted;
+    String then = http.get(report + asOf, OPS).expect(200).text();
+    String compiled = "\"Compiled\"[^}]*";
+    assertThat(new JsonObject(then).encode().replaceAll(compiled, ""))
+        .isEqualTo(signed.encode().replaceAll(compiled, ""));
+    assertThat(
+            cli.ok("report -s past/P --month 2023-03 -f json --as-of " + adjusted)
+                .replaceAll(compiled, ""))
+        .isEqualTo(then.replaceAll(compiled, ""));
+    assertThat(Workbooks.sheets(http.get(workbook + asOf, OPS).expect(200).bytes(), folder))
+        .isEqualTo(sheets);
   }
 
   @Test

@@ -194,7 +194,7 @@ class WorkbookIT {
     var day = new StatisticsRow(key, "2024-05-01", "Z", TimeRange.ALL, "", "", values, 1, "");
     var file = new ByteArrayOutputStream();
     file.write(book.add(List.of(day)));
-    file.write(book.finish(new AnswerSources(), id -> null, List.of()));
+    file.write(book.finish(new AnswerSources(), id -> null, List.of(), 0));
     assertThat(lines(file.toByteArray()))
         .contains(
             "S|2024-05-01|9.0 as 0.0\\?||0.0 as 0.0\\?|High not checked; Rain not checked|x/S");

@@ -8,7 +8,7 @@ import org.mesohub.weather.report.ReportRequest;
 /** The query parameters of a report. */
 public final class ReportParams {
   private static final String NAMES =
-      "station network month year units zone day-starts base-period max-missing scope partial token";
+      "station network month year units zone day-starts base-period max-missing as-of scope partial token";
 
   private ReportParams() {}
 
@@ -29,6 +29,7 @@ public final class ReportParams {
         params.get("day-starts"),
         params.get("base-period"),
         params.get("max-missing"),
+        0,
         nowMicros);
   }
 }
