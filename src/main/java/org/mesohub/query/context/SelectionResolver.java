@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
@@ -273,25 +272,37 @@ final class SelectionResolver {
 
   /** Throws for a name of a peer's of which this cluster has no copy. */
   private void refuseNamesOfPeers() {
-    Predicate<String> isOfPeer =
-        name -> QualifiedName.isQualified(stored(name)) || peers.networks().contains(stored(name));
-    Stream<String> stations =
-        asked.stations().stream()
-            .filter(
-                one -> named(one).noneMatch(key -> !isPartners(key) || hasOwnRows(List.of(key))))
-            .filter(one ->
-                QualifiedName.isQualified(stored(one.network()))
-                    || ids(one)
-                        .flatMap(peers::withId)
-                        .anyMatch(key ->
-                            one.network().isEmpty() || stored(one.network()).equals(key.network())))
-            .map(UnknownNames::spelling);
-    Stream.concat(stations, absentNetworks().stream().filter(isOfPeer))
+    Stream.concat(
+            asked.stations().stream().filter(this::isOfPeer).map(UnknownNames::spelling),
+            absentNetworks().stream().filter(this::isOfPeer))
         .findFirst()
         .ifPresent(name -> {
           throw new ApiException(
               ApiException.Reason.INVALID, ReadCode.PAST_OF_OTHER_CLUSTER.of(name));
         });
+  }
+
+  private boolean isOfPeer(StationSelector name) {
+    if (named(name).anyMatch(key -> !isPartners(key) || hasOwnRows(List.of(key)))
+        || ownOf(name.network()).anyMatch(name::matches)) {
+      return false;
+    }
+    String network = stored(name.network());
+    return QualifiedName.isQualified(network)
+        || ids(name)
+            .flatMap(peers::withId)
+            .anyMatch(key -> network.isEmpty() || network.equals(key.network()));
+  }
+
+  private boolean isOfPeer(String network) {
+    return ownOf(network).findAny().isEmpty()
+        && (QualifiedName.isQualified(stored(network))
+            || peers.networks().contains(stored(network)));
+  }
+
+  /** The name of an emptied network may mean a partner's now, but its past is this cluster's. */
+  private Stream<StationKey> ownOf(String network) {
+    return own.keySet().stream().filter(key -> !isPartners(key) && key.network().equals(network));
   }
 
   private Future<?> reportAbsent() {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import org.mesohub.node.CitedCommit;
 import org.mesohub.node.Federation;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
@@ -404,8 +405,8 @@ final class Archive implements AutoCloseable {
   /** Parquet includes the sources, the removed values and the notices. */
   private void compare(String path) {
     String parquet = path.replace(".csv", ".parquet");
-    String actual = get(stored, parquet).text();
-    String expected = get(plain, parquet).text();
+    String actual = CitedCommit.removedFrom(get(stored, parquet).text());
+    String expected = CitedCommit.removedFrom(get(plain, parquet).text());
     if (!actual.equals(expected)) {
       // Shows a difference of rows as text.
       assertThat(get(stored, path).text().lines().toList())
