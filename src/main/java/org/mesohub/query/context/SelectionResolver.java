@@ -50,6 +50,10 @@ final class SelectionResolver {
   private final ReadContext context;
   private final Selection asked;
   private final long asOfCommit;
+
+  /** Whether it reads a past commit, although its client expects the stations of peers too. */
+  private final boolean missesPeers;
+
   private final PeerStations peers;
 
   /** The stored name of each network that is named. */
@@ -72,6 +76,7 @@ final class SelectionResolver {
     this.context = asOfCommit == 0 ? context : context.local();
     this.asked = asked;
     this.asOfCommit = asOfCommit;
+    this.missesPeers = asOfCommit != 0 && context.scope() != Scope.LOCAL;
     this.peers = context.peerStations();
   }
 
@@ -265,7 +270,45 @@ final class SelectionResolver {
         .toList();
   }
 
+  /** Throws for a name of a peer's of which this cluster has no copy. */
+  private void refuseNamesOfPeers() {
+    Stream.concat(
+            asked.stations().stream().filter(this::isOfPeer).map(UnknownNames::spelling),
+            absentNetworks().stream().filter(this::isOfPeer))
+        .findFirst()
+        .ifPresent(name -> {
+          throw new ApiException(
+              ApiException.Reason.INVALID, ReadCode.PAST_OF_OTHER_CLUSTER.of(name));
+        });
+  }
+
+  private boolean isOfPeer(StationSelector name) {
+    if (named(name).anyMatch(key -> !isPartners(key) || hasOwnRows(List.of(key)))
+        || ownOf(name.network()).anyMatch(name::matches)) {
+      return false;
+    }
+    String network = stored(name.network());
+    return QualifiedName.isQualified(network)
+        || ids(name)
+            .flatMap(peers::withId)
+            .anyMatch(key -> network.isEmpty() || network.equals(key.network()));
+  }
+
+  private boolean isOfPeer(String network) {
+    return ownOf(network).findAny().isEmpty()
+        && (QualifiedName.isQualified(stored(network))
+            || peers.networks().contains(stored(network)));
+  }
+
+  /** The name of an emptied network may mean a partner's now, but its past is this cluster's. */
+  private Stream<StationKey> ownOf(String network) {
+    return own.keySet().stream().filter(key -> !isPartners(key) && key.network().equals(network));
+  }
+
   private Future<?> reportAbsent() {
+    if (missesPeers && isSearched) {
+      refuseNamesOfPeers();
+    }
     var absentNetworks = new ArrayList<>(absentNetworks());
     var absentStations = new ArrayList<>(absentStations());
     if (absentNetworks.isEmpty() && absentStations.isEmpty()) {
