@@ -11,8 +11,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -110,8 +112,8 @@ class VisitorIT {
 
   @AfterAll
   static void stop() {
-    us.close();
-    europe.close();
+    // Without the real files, neither has started.
+    Stream.of(us, europe).filter(Objects::nonNull).forEach(ManagedNode::close);
   }
 
   private static String run(ManagedNode at, String... command) {
