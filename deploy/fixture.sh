@@ -220,6 +220,15 @@ flags() {
   mesohub flag -s lab/A -v precipitation --from 2024-02-01T08:00Z --to 2024-02-01T08:30Z --as bad --reason test
 }
 
+# A drift, an estimate that replaces a value, and one of a day without rows.
+estimates() {
+  printf '%s\n' 'time,air_temperature[Cel]' 2024-02-01T06:00Z,5.0 2024-02-01T12:00Z,9.0 2024-02-01T18:00Z,45.0 |
+    mesohub put - --network lab --station A
+  mesohub adjust -s lab/A -v air_temperature --from 2024-02-01 --to 2024-02-02 --zone UTC --offset '0 Cel' --offset-end '-2 Cel' --reason test
+  mesohub estimate -s lab/A -v air_temperature --at 2024-02-01T18:00Z --value '6 Cel' --reason test
+  mesohub estimate -s lab/A -v precipitation --at 2024-02-02 --zone UTC --value 12mm --reason test
+}
+
 # Also leaves a killed folder whose log, after its last snapshot, gives up a lost day and follows a peer's revert.
 lost() {
   local config='data: lost\ncluster: {id: main}\nfederation: {acceptDeletionsFrom: [peer]}' header='network,station,time,air_temperature[Cel]'
@@ -325,5 +334,8 @@ fi
 if mesohub flag --help | grep -e --public >/dev/null; then
   separate_backup marks
   separate_backup flags
+fi
+if commands | grep '^  estimate ' >/dev/null; then
+  separate_backup estimates
 fi
 pack

@@ -85,7 +85,8 @@ public interface StationEdits {
         new TimeRange(
             Math.max(range.fromMicros(), TimeRange.TIME_MIN_MICROS) - Day.MICROS, range.toMicros());
     var rows = Selection.ALL.withRange(reached);
-    var kinds = new HashSet<>(Set.of("flag", "adjust", "rename", "release"));
+    var kinds = new HashSet<>(Change.Rule.KINDS);
+    kinds.addAll(Set.of("rename", "release"));
     if (withRecords) {
       kinds.addAll(Set.of("describe", "remove"));
     }

@@ -47,6 +47,7 @@ import org.mesohub.cli.read.StationsCommand;
 import org.mesohub.cli.report.ReportCommand;
 import org.mesohub.cli.report.WorkbookCommand;
 import org.mesohub.cli.station.AdjustCommand;
+import org.mesohub.cli.station.EstimateCommand;
 import org.mesohub.cli.station.FlagCommand;
 import org.mesohub.cli.station.SensorsCommand;
 import org.mesohub.cli.station.StationCommand;
@@ -102,6 +103,7 @@ public final class Cli {
     commands.put("station", StationCommand::new);
     commands.put("flag", FlagCommand::new);
     commands.put("adjust", AdjustCommand::new);
+    commands.put("estimate", EstimateCommand::new);
     commands.put("check", CheckCommand::new);
     commands.put("days", DaysCommand::new);
     commands.put("formats", FormatsCommand::new);

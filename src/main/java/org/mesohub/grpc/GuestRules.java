@@ -29,7 +29,7 @@ public final class GuestRules {
 
   /** In place of its reason, each has a mark that {@link #withReasons} replaces. */
   public static List<StationEdit> write(List<Edit> rules) {
-    return rules.stream().map(GuestRules::withoutPrivateText).map(EditCodec::write).toList();
+    return rules.stream().map(GuestRules::withoutPrivateText).map(EditCodec::writeForPeer).toList();
   }
 
   private static Edit withoutPrivateText(Edit rule) {

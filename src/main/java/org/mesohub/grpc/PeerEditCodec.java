@@ -49,7 +49,7 @@ public final class PeerEditCodec {
     var part = new ArrayList<StationEdit>();
     int bytes = 0;
     for (Edit edit : edits) {
-      StationEdit next = EditCodec.write(exported(edit));
+      StationEdit next = EditCodec.writeForPeer(exported(edit));
       if (!part.isEmpty() && bytes + next.getSerializedSize() > BYTES_MAX) {
         messages.add(message(cluster, part, sharing));
         part.clear();

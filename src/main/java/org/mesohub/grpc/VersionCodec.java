@@ -109,7 +109,7 @@ public final class VersionCodec {
         .edits()
         .forEach(edit ->
             message.addEdits(
-                EditCodec.write(PeerEditCodec.exported(edit)).toBuilder()
+                EditCodec.writeForPeer(PeerEditCodec.exported(edit)).toBuilder()
                     .clearId()
                     .setReason("-")));
     return message.build();

@@ -24,6 +24,8 @@ public enum Verdict {
   private static final Pattern CHECKS =
       Pattern.compile("[1-9][0-9]*+(\\s*+,\\s*+[1-9][0-9]*+)++|1001");
 
+  private static final Pattern ESTIMATE = Pattern.compile("E|(?i:estimated?([ _](value|data))?)");
+
   private static final Pattern WORD_GAP = Pattern.compile("[^A-Za-z]++|(?<=[a-z])(?=[A-Z])");
   private static final Pattern CLAUSE_END =
       Pattern.compile("[,;:.|()\u2013\u2014]|\\s[-/]|[-/]\\s");
@@ -87,10 +89,18 @@ public enum Verdict {
           ? FAILED
           : UNKNOWN;
     }
+    if (isEstimate(flag)) {
+      return PASSED;
+    }
     if (flag.length() == 1) {
       return MADIS_FAILED.contains(flag) ? FAILED : MADIS_PASSED.contains(flag) ? PASSED : UNKNOWN;
     }
     return CHECKS.matcher(flag).matches() ? FAILED : ofWords(flag);
+  }
+
+  /** Whether a stored flag says that its value is an estimate, as {@code E} does. */
+  public static boolean isEstimate(String flag) {
+    return ESTIMATE.matcher(code(flag)).matches();
   }
 
   /** Whether a network's id is a number, as those of Synoptic are. */

@@ -66,7 +66,7 @@ final class StationTables {
     this.range = range;
     var request =
         ListEditsRequest.newBuilder()
-            .addAllKinds(List.of("flag", "adjust"))
+            .addAllKinds(Change.Rule.KINDS)
             .addAllNetworks(query.getSelection().getNetworksList())
             .addAllStations(query.getSelection().getStationsList())
             .setScope(query.getScope())
@@ -99,26 +99,48 @@ final class StationTables {
       if (!contents.stations.containsKey(edit.station()) || !isSelected(rule, contents)) {
         continue;
       }
-      var cells = new ArrayList<>(List.of(rule.variable(), from(edit.period()), to(edit.period())));
-      if (rule instanceof Change.Adjust adjust) {
-        cells.add(adjust.operation().toString());
-        cells.add(adjust.amount().toPlainString());
-        cells.add(adjust.unit());
-      } else {
-        cells.add(((Change.Flag) rule).grade().toString());
-      }
       if (!edit.isPublic()) {
         omissions.addReason();
       }
       String repetition =
           Overlaps.repetition(edit, byStation.getOrDefault(edit.station(), List.of()));
-      cells.add((edit.reason() + repetition).strip());
-      row(rule instanceof Change.Flag ? flags : adjustments, edit.station(), cells);
+      row(
+          rule instanceof Change.Flag ? flags : adjustments,
+          edit.station(),
+          cells(rule, edit.period(), (edit.reason() + repetition).strip()));
     }
     tables.put(PackageTable.stations, stations);
     tables.put(PackageTable.station_history, records);
     tables.put(PackageTable.flags, flags);
     tables.put(PackageTable.adjustments, adjustments);
+  }
+
+  private static List<String> cells(Change.Rule rule, TimeRange period, String reason) {
+    String variable = rule.variable();
+    String from = from(period);
+    return switch (rule) {
+      case Change.Flag flag -> List.of(variable, from, to(period), flag.grade().toString(), reason);
+      case Change.Adjust adjust ->
+          List.of(
+              variable,
+              from,
+              to(period),
+              adjust.operation().toString(),
+              adjust.amountAt(period.fromMicros()).toPlainString(),
+              adjust.unit(),
+              reason,
+              adjust.drift() == null ? "" : adjust.amountAt(period.toMicros()).toPlainString());
+      case Change.Estimate one ->
+          List.of(
+              variable,
+              from,
+              from,
+              one.kind(),
+              one.value().toPlainString(),
+              one.unit(),
+              reason,
+              "");
+    };
   }
 
   /** A rule also matters if it has removed all values of a variable, or decided a condition. */

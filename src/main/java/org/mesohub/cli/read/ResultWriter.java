@@ -42,6 +42,7 @@ import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.Channels;
 import org.mesohub.storage.scan.HistoryColumns;
 import org.mesohub.storage.scan.Quality;
+import org.mesohub.storage.scan.ValueMark;
 
 /**
  * Writes a query result in an output format. Decoding and formatting run on the calling thread
@@ -183,10 +184,13 @@ public final class ResultWriter {
         marks -> {
           List<String> labels = List.of(marks.split(" ", -1));
           // A stored column may have the same name.
-          return labels.stream().noneMatch(names::containsKey)
+          return labels.stream().map(ValueMark::labelOf).noneMatch(names::containsKey)
               ? marks
               : labels.stream()
-                  .map(label -> names.getOrDefault(label, label))
+                  .map(entry -> {
+                    String label = ValueMark.labelOf(entry);
+                    return names.getOrDefault(label, label) + entry.substring(label.length());
+                  })
                   .collect(Collectors.joining(isTable ? "; " : " "));
         });
   }

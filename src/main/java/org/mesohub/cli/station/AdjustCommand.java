@@ -1,18 +1,17 @@
 package org.mesohub.cli.station;
 
-import java.math.BigDecimal;
 import java.util.Objects;
-import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Change.Operation;
+import org.mesohub.observation.station.Drift;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -23,9 +22,9 @@ import picocli.CommandLine.Option;
         "Correct the values of a period, including those that are put later or again. Stored values"
             + " do not change, and --raw reads them.")
 public final class AdjustCommand extends RuleCommand {
-  private static final String OPERATIONS = "--offset --gain --rotate";
-  private static final Pattern AMOUNT =
-      Pattern.compile("([-+]?(?:[0-9]+(?:\\.[0-9]*)?|\\.[0-9]+))\\s*([^0-9.,\\s].*|)");
+  private static final String OPERATIONS = "--offset --offset-end --gain --gain-end --rotate";
+  private static final String OFFSET = "a number and its unit, such as '-1.2 Cel'";
+  private static final String GAIN = "a factor, such as 1.05";
 
   @Option(
       names = "--offset",
@@ -34,10 +33,22 @@ public final class AdjustCommand extends RuleCommand {
   @Nullable String offset;
 
   @Option(
+      names = "--offset-end",
+      paramLabel = "AMOUNT",
+      description = "For a drift: the offset at --to. It changes linearly from --offset at --from.")
+  @Nullable String offsetEnd;
+
+  @Option(
       names = "--gain",
       paramLabel = "FACTOR",
       description = "Multiply by this; temperatures in degrees Celsius.")
   @Nullable String gain;
+
+  @Option(
+      names = "--gain-end",
+      paramLabel = "FACTOR",
+      description = "For a drift: the gain at --to.")
+  @Nullable String gainEnd;
 
   @Option(names = "--rotate", paramLabel = "DEGREES", description = "Turn directions clockwise.")
   @Nullable String rotate;
@@ -72,30 +83,54 @@ public final class AdjustCommand extends RuleCommand {
   }
 
   @Override
-  Function<String, Change.Rule> rule() {
+  Change.Rule rule(String variable, TimeRange period) {
+    Change.Adjust start = constant(variable);
+    if (offsetEnd == null && gainEnd == null) {
+      return start;
+    }
+    if ((offsetEnd != null && offset == null) || (gainEnd != null && gain == null)) {
+      throw CliException.usage(
+          "a drift also needs its amount at --from; give --offset with --offset-end, or --gain with --gain-end");
+    }
+    if (!EditText.hasStart(period) || !EditText.hasEnd(period)) {
+      throw CliException.usage("a drift needs a start and an end; give --from and --to");
+    }
+    Amount last =
+        offsetEnd != null
+            ? Amount.parse("--offset-end", offsetEnd, true, OFFSET)
+            : Amount.parse("--gain-end", Objects.requireNonNull(gainEnd), false, GAIN);
+    // Zero is the same in every unit.
+    String unit = start.amount().signum() == 0 ? last.unit() : start.unit();
+    if (last.number().signum() != 0 && !code(last.unit()).equals(code(unit))) {
+      throw CliException.usage(
+          "--offset and --offset-end have different units; write both in the same one");
+    }
+    return start.as(start.operation(), unit).drifting(new Drift(last.number(), period));
+  }
+
+  private static String code(String unit) {
+    return Units.code(unit).orElse(unit);
+  }
+
+  private Change.Adjust constant(String variable) {
     if (Stream.of(offset, gain, rotate).filter(Objects::nonNull).count() != 1) {
       throw CliException.usage(
           "give one of --offset, --gain and --rotate; several commands apply in their order");
     }
-    return offset != null
-        ? rule(Operation.OFFSET, offset, "a number and its unit, such as '-1.2 Cel'")
-        : gain != null
-            ? rule(Operation.GAIN, gain, "a factor, such as 1.05")
-            : rule(
-                Operation.ROTATE,
-                Objects.requireNonNull(rotate).replaceFirst(" ?(°|deg)$", ""),
-                "degrees, such as 15 or -10");
-  }
-
-  private static Function<String, Change.Rule> rule(
-      Operation operation, String text, String expected) {
-    Matcher parts = AMOUNT.matcher(text.strip().replace('\u2212', '-'));
-    if (!parts.matches() || (operation != Operation.OFFSET && !parts.group(2).isEmpty())) {
-      throw CliException.usage("--%s '%s': expected %s".formatted(operation, text, expected));
+    if (offset != null) {
+      Amount amount = Amount.parse("--offset", offset, true, OFFSET);
+      return new Change.Adjust(variable, Operation.OFFSET, amount.number(), amount.unit());
     }
-    var amount = new BigDecimal(parts.group(1));
-    String unit = parts.group(2);
-    return variable -> new Change.Adjust(variable, operation, amount, unit);
+    Amount amount =
+        gain != null
+            ? Amount.parse("--gain", gain, false, GAIN)
+            : Amount.parse(
+                "--rotate",
+                Objects.requireNonNull(rotate).replaceFirst(" ?(°|deg)$", ""),
+                false,
+                "degrees, such as 15 or -10");
+    return new Change.Adjust(
+        variable, gain != null ? Operation.GAIN : Operation.ROTATE, amount.number(), "");
   }
 
   @Override

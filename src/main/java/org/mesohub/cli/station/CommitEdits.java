@@ -47,7 +47,8 @@ public final class CommitEdits {
 
   private static List<String> kinds(String commitKind) {
     return switch (commitKind) {
-      case "flag", "adjust" -> List.of(commitKind);
+      case "flag" -> List.of("flag");
+      case "adjust" -> List.of("adjust", "estimate");
       case "stations" -> List.of("describe", "sensor", "note", "rename", "release", "remove");
       default -> List.of();
     };

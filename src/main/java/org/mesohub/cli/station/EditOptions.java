@@ -13,7 +13,8 @@ final class EditOptions {
   @Option(
       names = "--reason",
       paramLabel = "TEXT",
-      description = "Why; stored with the author. A flag or an adjustment requires it.")
+      description =
+          "Why; stored with the author. A flag, an adjustment or an estimate requires it.")
   String reason = "";
 
   @Option(

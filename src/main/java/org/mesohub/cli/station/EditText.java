@@ -71,13 +71,13 @@ record EditText(ZoneId zone, boolean labelled) {
                   : period(period));
     }
     return lead
-        + what(change)
+        + what(change, period)
         + ", "
-        + period(period)
+        + (change instanceof Change.Estimate ? "at " + time(period.fromMicros()) : period(period))
         + (edit.isPublic() ? ", with a public reason" : "");
   }
 
-  private String what(Change change) {
+  private String what(Change change, TimeRange period) {
     if (change instanceof Change.Describe describe) {
       return fields(describe);
     }
@@ -89,8 +89,12 @@ record EditText(ZoneId zone, boolean labelled) {
     }
     var rule = (Change.Rule) change;
     return variable(rule.variable())
-        + (rule instanceof Change.Flag ? " flagged " : " adjusted: ")
-        + effect(rule.effect());
+        + switch (rule) {
+          case Change.Flag _ -> " flagged ";
+          case Change.Adjust _ -> " adjusted: ";
+          case Change.Estimate _ -> " estimated as ";
+        }
+        + effect(rule.effect(period));
   }
 
   private static String fields(Change.Describe describe) {

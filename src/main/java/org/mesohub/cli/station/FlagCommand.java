@@ -1,11 +1,11 @@
 package org.mesohub.cli.station;
 
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.Change;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -58,12 +58,12 @@ public final class FlagCommand extends RuleCommand {
   }
 
   @Override
-  Function<String, Change.Rule> rule() {
+  Change.Rule rule(String variable, TimeRange period) {
     Change.Grade given = grade;
     if (given == null) {
       throw CliException.usage("no grade given; add --as bad, suspect or good");
     }
-    return variable -> new Change.Flag(variable, given);
+    return new Change.Flag(variable, given);
   }
 
   @Override

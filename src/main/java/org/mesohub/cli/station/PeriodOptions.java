@@ -78,7 +78,7 @@ abstract class PeriodOptions {
       names = "--zone",
       paramLabel = "ZONE",
       description =
-          "Time zone of --from, --to and the times shown: UTC, America/Denver, -07:00, or station for its own. The default is station for the period of a flag, an adjustment or a dismissal, and otherwise UTC.")
+          "Time zone of --from, --to and the times shown: UTC, America/Denver, -07:00, or station for its own. The default is station for the period of a flag, an adjustment, an estimate or a dismissal, and otherwise UTC.")
   String zone = "";
 
   abstract @Nullable String from();
@@ -115,6 +115,12 @@ abstract class PeriodOptions {
           ? CliException.refused(unknownZone(key, e.getMessage()))
           : e;
     }
+  }
+
+  /** A period with the bounds that are given, for checks that need no zone. */
+  TimeRange outline() {
+    return new TimeRange(from() == null ? Long.MIN_VALUE : 0, to == null ? Long.MAX_VALUE : 1)
+        .intersect(TimeRange.ALL);
   }
 
   /** The period of the first bound alone, read in UTC. The order of both depends on the zone. */

@@ -41,7 +41,8 @@ final class RecordList {
   private static final int VALUE = COLUMNS.indexOf("value");
 
   /** The rows whose name is a variable. */
-  private static final List<String> KINDS_OF_VARIABLES = List.of("sensor", "flag", "adjust");
+  private static final List<String> KINDS_OF_VARIABLES =
+      List.of("sensor", "flag", "adjust", "estimate");
 
   private final List<List<String>> rows = new ArrayList<>();
   private final RowStyle style;
@@ -58,11 +59,11 @@ final class RecordList {
     add(station, fact, "", "", "", "", "", "", "");
   }
 
-  /** Adds a flag or an adjustment. */
+  /** Adds a rule. */
   void add(StationEdit message) {
     Edit edit = EditCodec.read(message);
     var rule = (Change.Rule) edit.change();
-    add(edit, rule.variable(), rule.effect(), message.getWithdrawnBy());
+    add(edit, rule.variable(), rule.effect(edit.period()), message.getWithdrawnBy());
   }
 
   void add(Edit edit, String name, String value, String withdrawnBy) {
@@ -115,7 +116,7 @@ final class RecordList {
     var text = new EditText(style.zone(), true);
     var cells = new ArrayList<>(row);
     cells.set(NAME, text.variable(row.get(NAME)));
-    if (row.get(KIND).equals("adjust")) {
+    if (List.of("adjust", "estimate").contains(row.get(KIND))) {
       cells.set(VALUE, text.effect(row.get(VALUE)));
     }
     return cells;

@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
@@ -31,7 +30,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** What {@code flag} and {@code adjust} share: adding, listing and withdrawing rules. */
+/**
+ * What {@code flag}, {@code adjust} and {@code estimate} share: adding, listing and withdrawing
+ * rules.
+ */
 abstract class RuleCommand implements Callable<Integer> {
   final Console console;
   private final String kind;
@@ -77,8 +79,8 @@ abstract class RuleCommand implements Callable<Integer> {
     this.effectOptions = effectOptions;
   }
 
-  /** The new rule for each variable. Throws {@link CliException}. */
-  abstract Function<String, Change.Rule> rule();
+  /** The new rule for a variable. Throws {@link CliException}. */
+  abstract Change.Rule rule(String variable, TimeRange period);
 
   /** Whether {@code --list} shows a rule of a listed variable. */
   abstract boolean isListed(Change.Rule rule);
@@ -109,9 +111,10 @@ abstract class RuleCommand implements Callable<Integer> {
     RefusesOptions.refuseGiven(Objects.requireNonNull(spec), reason, names.split(" ", -1));
   }
 
-  private void add() {
+  void add() {
     List<StationKey> keys = station.some();
-    Function<String, Change.Rule> rule = rule();
+    // The options are checked before any node is asked for a zone.
+    var unused = rule("", times.outline());
     if (variables.isEmpty()) {
       throw CliException.usage("no variable given; name one, as in --var air_temperature");
     }
@@ -131,7 +134,7 @@ abstract class RuleCommand implements Callable<Integer> {
               : "";
       variables.forEach(name ->
           edits.add(
-              new Edit(key, period, rule.apply(name).inDaysOf(days), options.reason)
+              new Edit(key, period, rule(name, period).inDaysOf(days), options.reason)
                   .marked(options.isPublic)));
     }
     try (EditRun run =
@@ -140,7 +143,7 @@ abstract class RuleCommand implements Callable<Integer> {
     }
   }
 
-  private static String zoneId(ZoneId zone) {
+  static String zoneId(ZoneId zone) {
     return zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId();
   }
 

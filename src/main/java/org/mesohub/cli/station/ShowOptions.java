@@ -48,7 +48,7 @@ final class ShowOptions {
               : new KnownStation.Found(
                   List.copyOf(KnownStation.asOf(client, keys, commit).values()), List.of());
       var request =
-          ListEditsRequest.newBuilder().addKinds("flag").addKinds("adjust").setAsOfCommit(commit);
+          ListEditsRequest.newBuilder().addAllKinds(Change.Rule.KINDS).setAsOfCommit(commit);
       keys.forEach(key -> request.addStations(StationArguments.selector(key)));
       // A peer may have renamed a station for which this cluster has rules.
       for (KnownStation known : found.stations()) {

@@ -74,7 +74,7 @@ final class StationArguments {
     return keys.get(0);
   }
 
-  private StationKey key(String text) {
+  StationKey key(String text) {
     StationSelector given = StationSelector.parse(text);
     if (given.station().isBlank()) {
       throw CliException.usage("station '" + text + "' has no id; write it as ID or NETWORK/ID");

@@ -29,7 +29,8 @@ public final class AdjustedCheck extends ForwardingSink {
       String column = cells.column().variable();
       if (cells instanceof ColumnVector.Texts marks
           && (column.equals(MARKS) || column.equals(EDR_MARKS))) {
-        texts(marks, batch).forEach(text -> check(text.split(" |:unadjustable", -1)[0], batch));
+        texts(marks, batch)
+            .forEach(text -> check(text.split(" |:unadjustable|:estimated", -1)[0], batch));
       } else if (cells instanceof ColumnVector.Texts bases
           && column.equals("basis")
           && batch.columns().stream()

@@ -17,6 +17,8 @@ import org.mesohub.api.Caller;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NoticeCodec;
+import org.mesohub.api.PutOptions;
+import org.mesohub.api.PutSession;
 import org.mesohub.api.Reach;
 import org.mesohub.api.Right;
 import org.mesohub.api.StationEdits;
@@ -30,6 +32,7 @@ import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.wire.RequestCodec;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.notice.ReadCode;
@@ -124,8 +127,26 @@ public record StationApi(NodeApi node) {
     return EditPlan.commit(
         ReadContext.of(view, Notices.acceptingFailures()),
         view.edits(),
+        (cells, licence) -> putCells(view, principal, cells, licence),
         new StationEdits.Request(edits, request.getDryRun(), principal.name(), any -> true),
         request.getOneSite());
+  }
+
+  /** The right to curate suffices, because the cells are missing and replace none. */
+  private static Future<?> putCells(
+      NodeApi view, Principal principal, List<ObservationBatch> cells, String licence) {
+    PutSession put =
+        view.put(
+            PutOptions.builder(principal.name())
+                .caller(principal.caller().name())
+                .source(Change.Estimate.SOURCE)
+                .licence(licence)
+                .build());
+    Future<Void> sent = Future.succeededFuture();
+    for (ObservationBatch batch : cells) {
+      sent = sent.compose(before -> put.batch(batch));
+    }
+    return sent.compose(all -> put.finish()).onFailure(failure -> put.cancel());
   }
 
   private Future<StationEdits.Outcome> end(Principal principal, EditRequest request) {

@@ -44,8 +44,12 @@ final class Adjustment {
   /** Whether it is an offset of wind speeds, which leaves calms and gives no negative speed. */
   private final boolean keepsCalms;
 
-  /** Throws {@link IllegalArgumentException} if the column's unit is of another quantity. */
-  Adjustment(Change.Adjust rule, Column column) {
+  /**
+   * Throws {@link IllegalArgumentException} if the column's unit is of another quantity.
+   *
+   * @param amount that of the rule, or one on the way of its drift
+   */
+  Adjustment(Change.Adjust rule, BigDecimal amount, Column column) {
     String unit = column.unit();
     this.rotates = rule.operation() == Operation.ROTATE;
     this.trace = Trace.of(column);
@@ -58,11 +62,11 @@ final class Adjustment {
           !isDifference && Units.convertible("Cel", unit)
               ? convert(BigDecimal.ZERO, "Cel", unit)
               : BigDecimal.ZERO;
-      this.gain = plain(rule.amount());
+      this.gain = plain(amount);
       this.offset = plain(zero.multiply(BigDecimal.ONE.subtract(gain)));
     } else {
       this.gain = BigDecimal.ONE;
-      this.offset = plain(rotates ? rule.amount() : difference(rule.amount(), rule.unit(), unit));
+      this.offset = plain(rotates ? amount : difference(amount, rule.unit(), unit));
     }
     this.gainDigits = gain.unscaledValue().longValueExact();
     this.offsetDigits = offset.unscaledValue().longValueExact();
@@ -92,7 +96,7 @@ final class Adjustment {
     return BigDecimal.valueOf(converted.unscaled(), converted.scale());
   }
 
-  /** Equal for adjustments that change the column's values alike. */
+  /** Equal for amounts that change the column's values alike. */
   List<Double> effect() {
     return List.of(binaryGain, rotates && binaryOffset < 0 ? binaryOffset + CIRCLE : binaryOffset);
   }

@@ -16,6 +16,7 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Change.Operation;
 import org.mesohub.observation.station.Description.Field;
+import org.mesohub.observation.station.Drift;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.Identifiers;
 
@@ -51,6 +52,11 @@ public final class EditCheck {
       text("note", note.text(), NOTE_BYTES_MAX);
     } else if (change instanceof Change.Rule rule) {
       check(rule, edit.reason());
+      require(
+          !(rule instanceof Change.Estimate)
+              || (!rule.isOfDays()
+                  && edit.period().equals(Change.Estimate.rowAt(edit.period().fromMicros()))),
+          "an estimate is of one value; give the time of its row, or its day");
     } else {
       require(
           edit.period().equals(TimeRange.ALL),
@@ -97,7 +103,7 @@ public final class EditCheck {
   }
 
   private static void check(Change.Rule rule, String reason) {
-    require(!reason.isBlank(), "a flag or adjustment needs a reason; give one");
+    require(!reason.isBlank(), "a flag, adjustment or estimate needs a reason; give one");
     text("variable", rule.variable(), TEXT_BYTES_MAX);
     checkDaysZone(rule);
     Target target = Target.parse(rule.variable());
@@ -106,11 +112,23 @@ public final class EditCheck {
           "variable '%s' is not valid; write it as air_temperature, or with a level and sensor as air_temperature@2#1"
               .formatted(rule.variable()));
     }
+    if (rule instanceof Change.Estimate estimate) {
+      text("unit", estimate.unit(), TEXT_BYTES_MAX);
+      require(
+          target.isExact(), "an estimate needs one variable, with its level, sensor and interval");
+    }
     if (!(rule instanceof Change.Adjust adjust)) {
       return;
     }
     require(!target.variable().equals(Target.ALL), "an adjustment needs one variable; name it");
-    BigDecimal amount = adjust.amount();
+    Drift drift = adjust.drift();
+    require(
+        drift == null
+            || (!drift.span().isEmpty()
+                && drift.span().fromMicros() > TimeRange.TIME_MIN_MICROS
+                && drift.span().toMicros() < TimeRange.TIME_END_MICROS),
+        "a drift needs a start and a later end; give both times");
+    BigDecimal amount = drift == null ? adjust.amount() : adjust.amount().min(drift.end());
     if (adjust.operation() == Operation.GAIN) {
       require(amount.signum() > 0, "a gain must be above 0, such as 1.05");
     }
@@ -142,6 +160,27 @@ public final class EditCheck {
               : "the offset of %1$s needs a unit that converts to %2$s; write it as '%3$s %2$s'"
                   .formatted(name, column.unit(), adjust.amount().toPlainString()));
     }
+  }
+
+  /** Checks that an estimate is a possible value of a column. */
+  public static void check(Change.Estimate estimate, Column column) {
+    String name = column.variable();
+    require(column.kind() != ValueKind.TEXT, name + " is text, and cannot be estimated");
+    require(
+        !Target.isCounter(column),
+        name + " is a counter; estimate the precipitation of a day or an interval instead");
+    require(!Target.isPosition(column), name + " is part of the position; record a move instead");
+    require(
+        Units.convertible(estimate.unit(), column.unit()),
+        column.unit().isEmpty()
+            ? name + " has no unit; give the estimate without one"
+            : "the estimate of %1$s needs a unit that converts to %2$s; write it as '%3$s %2$s'"
+                .formatted(name, column.unit(), estimate.value().toPlainString()));
+    double value = Units.convert(estimate.value().doubleValue(), estimate.unit(), column.unit());
+    require(
+        VariableDictionary.range(column).map(range -> range.contains(value)).orElse(true),
+        "the estimate %s %s is no possible value of %s; check the number and its unit"
+            .formatted(estimate.value().toPlainString(), estimate.unit(), name));
   }
 
   /** Checks only the zone of a rule of days, which is needed to resolve the rest. */

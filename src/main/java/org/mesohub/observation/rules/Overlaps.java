@@ -33,7 +33,9 @@ public final class Overlaps {
     var b = (Change.Adjust) other.change();
     Column column = Column.decimal("", 0, a.unit());
     try {
-      return new Adjustment(a, column).effect().equals(new Adjustment(b, column).effect());
+      return new TimedAdjustment(a, column)
+          .effect()
+          .equals(new TimedAdjustment(b, column).effect());
     } catch (IllegalArgumentException | ArithmeticException otherQuantity) {
       return false;
     }

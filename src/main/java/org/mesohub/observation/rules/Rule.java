@@ -1,20 +1,23 @@
 package org.mesohub.observation.rules;
 
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.EditScope;
 
 /**
- * A flag, an adjustment or a join, prepared for reads. A join changes no value, but restarts the
- * counters of gauges. Thread-safe.
+ * A flag, an adjustment, an estimate or a join, prepared for reads. A join changes no value, but
+ * restarts the counters of gauges. Thread-safe.
  */
 final class Rule {
   static final Comparator<Rule> ORDER = Comparator.comparingInt(rule -> rule.order);
@@ -35,7 +38,7 @@ final class Rule {
   final long hashLow;
 
   private final int order;
-  private final Map<Column, Adjustment> byColumn = new ConcurrentHashMap<>(2);
+  private final Map<Column, TimedAdjustment> byColumn = new ConcurrentHashMap<>(2);
 
   /**
    * @param order its position in {@link Edit#ORDER}
@@ -110,11 +113,27 @@ final class Rule {
     return edit.change() instanceof Change.Adjust;
   }
 
+  boolean estimates() {
+    return edit.change() instanceof Change.Estimate;
+  }
+
+  /** The value of an estimate in the unit of a column; null if that is of another quantity. */
+  @Nullable Decimal estimate(Column column) {
+    var estimate = (Change.Estimate) edit.change();
+    BigDecimal value = estimate.value().setScale(Math.max(0, estimate.value().scale()));
+    return Units.convertible(estimate.unit(), column.unit())
+        ? Units.convert(
+            new Decimal(value.unscaledValue().longValueExact(), value.scale()),
+            estimate.unit(),
+            column.unit())
+        : null;
+  }
+
   /** Throws {@link InapplicableRuleException}. */
-  Adjustment adjustment(Column column) {
+  TimedAdjustment adjustment(Column column) {
     var adjust = (Change.Adjust) edit.change();
     try {
-      return byColumn.computeIfAbsent(column, one -> new Adjustment(adjust, one));
+      return byColumn.computeIfAbsent(column, one -> new TimedAdjustment(adjust, one));
     } catch (IllegalArgumentException | ArithmeticException e) {
       throw new InapplicableRuleException(
           ("adjustment %s of %s has the unit '%s', and cannot be applied to %s in '%s'; withdraw it"

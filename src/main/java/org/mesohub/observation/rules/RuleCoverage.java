@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.function.ObjIntConsumer;
@@ -15,6 +16,7 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.Decimal;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
@@ -105,8 +107,8 @@ public final class RuleCoverage {
   /**
    * Takes the {@link Rules#context} of the rows. The dates of daily tables decide which values a
    * rule of days covers. Calms are recognized by the stored speeds. Their direction 0 is not
-   * rotated, and their direction is bad if their speed is, since it would otherwise count as a
-   * wind.
+   * rotated, and their direction is bad if their speed is bad or estimated, since it would
+   * otherwise count as a wind.
    *
    * @param cells the stored cells of a column in these rows; null if all are absent
    */
@@ -134,13 +136,16 @@ public final class RuleCoverage {
     for (Column speed : speedsOf(direction)) {
       ColumnVector cells = stored.apply(speed);
       @Nullable Grade[] grades = onlyBad ? grades(speed) : null;
+      BitSet estimated = onlyBad && cells != null ? estimated(cells) : new BitSet();
       for (int row = 0; cells != null && row < rows; row++) {
         if (cells.isPresent(row) && !decided.get(row)) {
           decided.set(row);
           calms.set(
               row,
               Adjustment.sign(cells, row) == 0
-                  && (!onlyBad || (grades != null && grades[row] == Grade.BAD)));
+                  && (!onlyBad
+                      || estimated.get(row)
+                      || (grades != null && grades[row] == Grade.BAD)));
         }
       }
     }
@@ -278,16 +283,62 @@ public final class RuleCoverage {
   }
 
   /**
-   * The cells after all adjustments; the same object if none covers them. Throws {@link
-   * InapplicableRuleException}.
+   * The cells after all adjustments and estimates; the same object if none covers them. Throws
+   * {@link InapplicableRuleException}.
    */
   public ColumnVector adjust(ColumnVector cells) {
-    return adjust(cells, true, (result, from, to) -> {});
+    return withEstimates(adjust(cells, true, (result, from, to) -> {}));
   }
 
   /** As {@link #adjust}, but a value to which an adjustment cannot be applied is missing. */
   public ColumnVector adjustOrMissing(ColumnVector cells) {
+    return withEstimates(beforeEstimates(cells));
+  }
+
+  /** As {@link #adjustOrMissing(ColumnVector)}, with the values that the estimates replace. */
+  public ColumnVector beforeEstimates(ColumnVector cells) {
     return adjustOrMissing(cells, (result, from, to) -> {});
+  }
+
+  /** The spans of the estimates that apply to a column. Each is of one time. */
+  private List<Span> estimates(Column column) {
+    return spans.stream().noneMatch(span -> span.rule.estimates())
+        ? List.of()
+        : spans(column).stream()
+            .filter(span -> span.rule.estimates() && span.rule.estimate(column) != null)
+            .toList();
+  }
+
+  /** The rows in which an estimate stands in for a cell. An absent cell takes none. */
+  public BitSet estimated(ColumnVector cells) {
+    var estimated = new BitSet();
+    for (Span span : estimates(cells.column())) {
+      IntStream.range(span.from, span.to)
+          .filter(row -> cells.states()[row] != CellState.ABSENT)
+          .forEach(estimated::set);
+    }
+    return estimated;
+  }
+
+  private ColumnVector withEstimates(ColumnVector cells) {
+    List<Span> estimates = estimates(cells.column());
+    ColumnVector result = estimates.isEmpty() ? cells : cells.copyNumbers(rows);
+    for (Span span : estimates) {
+      Decimal value = Objects.requireNonNull(span.rule.estimate(cells.column()));
+      for (int row = span.from; row < span.to; row++) {
+        if (result.states()[row] == CellState.ABSENT) {
+          continue;
+        }
+        if (result instanceof ColumnVector.Floats floats) {
+          floats.values()[row] = (float) value.toDouble();
+          floats.states()[row] = 0;
+        } else {
+          ((ColumnVector.Decimals) result).unscaled()[row] = value.unscaled();
+          result.states()[row] = (byte) value.state();
+        }
+      }
+    }
+    return result;
   }
 
   /** Sees the rows {@code from} to {@code to - 1} after each of their adjustments. */
@@ -295,6 +346,7 @@ public final class RuleCoverage {
     void accept(ColumnVector cells, int from, int to);
   }
 
+  /** Without the estimates. */
   public ColumnVector adjustOrMissing(ColumnVector cells, Step step) {
     return adjust(cells, false, step);
   }
@@ -345,16 +397,16 @@ public final class RuleCoverage {
    */
   private static void apply(Span span, ColumnVector cells, @Nullable Repeats repeats) {
     Rule rule = span.rule;
-    Adjustment adjustment = rule.adjustment(cells.column());
+    TimedAdjustment adjustment = rule.adjustment(cells.column());
     if (repeats == null) {
-      adjustment.apply(cells, span.from, span.to);
+      adjustment.apply(cells, span.times, span.from, span.to);
     } else {
       repeats.add(
           adjustment.effect(),
           new Repeats.Entry(rule.edit.stamp().cluster(), rule.target, rule.edit.period()),
           span.from,
           span.to,
-          (from, to) -> adjustment.apply(cells, (int) from, (int) to));
+          (from, to) -> adjustment.apply(cells, span.times, (int) from, (int) to));
     }
   }
 
@@ -394,7 +446,7 @@ public final class RuleCoverage {
   /** Rows with a flag. */
   public record Flagged(int from, int to, Grade grade) {}
 
-  /** The flags of a column. Where they overlap, the later one applies. */
+  /** The flags of a column. Where they overlap, the later one applies. An estimate is good. */
   public List<Flagged> flags(Column column) {
     var flags = new ArrayList<Flagged>();
     for (Span span : spans(column)) {
@@ -405,6 +457,7 @@ public final class RuleCoverage {
     if (coversSpeed(column)) {
       calms(column, true).stream().forEach(row -> flags.add(new Flagged(row, row + 1, Grade.BAD)));
     }
+    estimates(column).forEach(span -> flags.add(new Flagged(span.from, span.to, Grade.GOOD)));
     return flags;
   }
 

@@ -32,8 +32,11 @@ final class RuleIndex {
   /** Ascending. */
   final List<Station> stations = new ArrayList<>();
 
-  /** The entries that are adjustments. Not to be changed. */
-  final BitSet adjusting = new BitSet();
+  /** The entries that are adjustments or estimates. Not to be changed. */
+  final BitSet correcting = new BitSet();
+
+  /** The entries that are estimates. Not to be changed. */
+  final BitSet estimating = new BitSet();
 
   /** The distinct targets, by {@link Rule#targetNumber}. */
   final List<Target> targets = new ArrayList<>();
@@ -120,7 +123,8 @@ final class RuleIndex {
       fromMicros[entry] = rule.reach.fromMicros();
       toMicros[entry] = rule.reach.toMicros();
       reachMicros[entry] = reach = Math.max(reach, toMicros[entry]);
-      adjusting.set(entry++, rule.adjusts());
+      estimating.set(entry, rule.estimates());
+      correcting.set(entry++, rule.adjusts() || rule.estimates());
     }
   }
 

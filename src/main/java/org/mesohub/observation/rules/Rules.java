@@ -13,6 +13,7 @@ import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.Decimal;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -196,13 +197,18 @@ public final class Rules {
     return new Rules(index, found, keepsReports);
   }
 
-  /** Without the flags. */
+  /** Whether one is an estimate, which gives a value to a missing cell. */
+  public boolean hasEstimates() {
+    return selected.intersects(index.estimating);
+  }
+
+  /** Those that change values: the adjustments and the estimates. */
   public Rules adjustments() {
     if (isEmpty()) {
       return this;
     }
     BitSet found = selected.get(0, selected.length());
-    found.and(index.adjusting);
+    found.and(index.correcting);
     return new Rules(index, found, keepsReports);
   }
 
@@ -283,7 +289,8 @@ public final class Rules {
     }
     Bounds bounds = stored;
     boolean mayRepeat = false;
-    for (Rule rule : overlapping(station, id, first, last)) {
+    List<Rule> rules = overlapping(station, id, first, last);
+    for (Rule rule : rules) {
       if (rule.concerns(column)) {
         Bounds after = rule.apply(bounds, column);
         TimeRange period = RulePeriod.rows(rule.edit, column);
@@ -298,6 +305,13 @@ public final class Rules {
                 && !(keepsReports && rule.isOfDays());
         bounds = changesAll ? after : bounds.union(after);
         mayRepeat |= rule.adjusts();
+      }
+    }
+    for (Rule rule : rules) {
+      Decimal value = rule.estimates() && rule.target.covers(column) ? rule.estimate(column) : null;
+      if (value != null) {
+        // The identity adds the error of a column of floats.
+        bounds = bounds.union(Bounds.of(value.toDouble(), value.toDouble()).mapped(1, 0));
       }
     }
     return bounds;

@@ -124,6 +124,20 @@ public record Target(
     return new Target(column.variable(), column.level(), column.sensor(), ANY);
   }
 
+  /** Exactly the level, sensor and interval of a column, in any unit. */
+  public static Target exactly(Column column) {
+    return new Target(column.variable(), column.level(), column.sensor(), column.intervalSeconds());
+  }
+
+  /** Whether it names one variable, with its level, sensor and interval. */
+  boolean isExact() {
+    return !variable.equals(ALL) && level != null && sensor != ANY && intervalSeconds != ANY;
+  }
+
+  static boolean isPosition(Column column) {
+    return POSITION.contains(column.variable());
+  }
+
   /** Whether a column is a gauge's running total, which restarts at a join. */
   public static boolean isCounter(Column column) {
     return List.of(

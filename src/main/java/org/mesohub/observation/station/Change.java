@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Assignment;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.Description.Field;
 
 /** What an {@link Edit} does. */
@@ -20,6 +21,9 @@ public sealed interface Change {
 
   /** A change of the values that reads return. */
   sealed interface Rule extends Change {
+    /** The {@link #kind} of each. */
+    Set<String> KINDS = Set.of("flag", "adjust", "estimate");
+
     /** The columns that it covers, as {@code observation.rules.Target} writes them. */
     String variable();
 
@@ -55,16 +59,35 @@ public sealed interface Change {
     }
 
     private Rule with(String target, String zone) {
-      return this instanceof Adjust adjust
-          ? new Adjust(target, adjust.operation, adjust.amount, adjust.unit, zone)
-          : new Flag(target, ((Flag) this).grade, zone, isByValue());
+      return switch (this) {
+        case Flag flag -> new Flag(target, flag.grade, zone, flag.isByValue);
+        case Adjust adjust ->
+            new Adjust(target, adjust.operation, adjust.amount, adjust.unit, zone, adjust.drift);
+        case Estimate estimate -> new Estimate(target, estimate.value, estimate.unit, zone);
+      };
     }
 
-    /** {@code bad}, {@code offset -1.2 Cel}. */
-    default String effect() {
-      return this instanceof Adjust adjust
-          ? (adjust.operation + " " + adjust.amount.toPlainString() + " " + adjust.unit).strip()
-          : ((Flag) this).grade.toString();
+    /** What messages call it. */
+    default String noun() {
+      return this instanceof Adjust ? "adjustment" : kind();
+    }
+
+    /** Whether it is a drift or an estimate, which releases before feature level 22 lack. */
+    default boolean needsStandIn() {
+      return this instanceof Estimate || (this instanceof Adjust adjust && adjust.drift != null);
+    }
+
+    /**
+     * What it does in the period of its edit: {@code bad}, {@code offset -1.2 Cel}, {@code offset 0
+     * to -2 Cel}, {@code 12 mm}.
+     */
+    default String effect(TimeRange period) {
+      return switch (this) {
+        case Flag flag -> flag.grade.toString();
+        case Adjust adjust ->
+            (adjust.operation + " " + adjust.amounts(period) + " " + adjust.unit).strip();
+        case Estimate estimate -> (estimate.value.toPlainString() + " " + estimate.unit).strip();
+      };
     }
   }
 
@@ -183,16 +206,63 @@ public sealed interface Change {
    * Corrects values.
    *
    * @param unit of an offset; empty for the other operations, and for columns without a unit
+   * @param drift how the amount changes with time; null if it is constant
    */
   record Adjust(
-      String variable, Operation operation, BigDecimal amount, String unit, String daysZone)
+      String variable,
+      Operation operation,
+      BigDecimal amount,
+      String unit,
+      String daysZone,
+      @Nullable Drift drift)
       implements Rule {
     public Adjust(String variable, Operation operation, BigDecimal amount, String unit) {
-      this(variable, operation, amount, unit, "");
+      this(variable, operation, amount, unit, "", null);
     }
 
     public Adjust {
       amount = amount.stripTrailingZeros();
+      drift = drift != null && drift.end().equals(amount) ? null : drift;
+    }
+
+    public Adjust as(Operation other, String otherUnit) {
+      return new Adjust(variable, other, amount, otherUnit, daysZone, drift);
+    }
+
+    public Adjust drifting(Drift other) {
+      return new Adjust(variable, operation, amount, unit, daysZone, other);
+    }
+
+    /** The amount for the row of a time. */
+    public BigDecimal amountAt(long micros) {
+      return drift == null ? amount : drift.line(amount).amountAt(micros);
+    }
+
+    /** {@code -1.2}; of a drift, those at the bounds of a period: {@code 0 to -2}. */
+    public String amounts(TimeRange period) {
+      return amountAt(period.fromMicros()).toPlainString()
+          + (drift == null ? "" : " to " + amountAt(period.toMicros()).toPlainString());
+    }
+  }
+
+  /**
+   * Stands in for one cell, whatever was stored there, flagged or adjusted. The period of its edit
+   * is the microsecond of the row, and its variable names the level, the sensor and the interval.
+   * The cell must be stored, if only as missing.
+   *
+   * @param daysZone only in a request for the value of a day, whose row is still to be found
+   */
+  record Estimate(String variable, BigDecimal value, String unit, String daysZone) implements Rule {
+    /** The source of the missing cells that are put for estimates. They never replace a cell. */
+    public static final String SOURCE = "(estimates)";
+
+    public Estimate(String variable, BigDecimal value, String unit) {
+      this(variable, value, unit, "");
+    }
+
+    /** The period of the edit for a row. */
+    public static TimeRange rowAt(long micros) {
+      return new TimeRange(micros, micros + 1);
     }
   }
 

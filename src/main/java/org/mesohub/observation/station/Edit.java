@@ -59,11 +59,14 @@ public record Edit(
 
   /**
    * Names what an earlier release leaves out when it stores a copy: that a rename is a join, and
-   * that a rule is of days or by value. Of two copies, the newer form is the longer.
+   * that a rule is of days, by value or more than its stand-in. Of two copies, the newer form is
+   * the longer.
    */
   String form() {
     if (change instanceof Change.Rule rule) {
-      return (rule.isOfDays() ? " days" : "") + (rule.isByValue() ? " by value" : "");
+      return (rule.isOfDays() ? " days" : "")
+          + (rule.isByValue() ? " by value" : "")
+          + (rule.needsStandIn() ? " in full" : "");
     }
     return change instanceof Change.Rename rename && rename.join() != null ? " join" : "";
   }

@@ -44,7 +44,7 @@ public record Endings(Predicate<Edit> chosen, long timeMicros, String reason, bo
           throw new IllegalArgumentException(
               "%s %s is older than a join of its station, and could then cover both ids; withdraw it and %s the faulty period"
                   .formatted(
-                      old.change() instanceof Change.Adjust ? "adjustment" : "flag",
+                      old.change() instanceof Change.Rule rule ? rule.noun() : "flag",
                       old.id(),
                       old.change().kind()));
         }

@@ -458,7 +458,7 @@ public final class ReadContext {
   public Future<List<Edit>> rules(long asOfCommit) {
     return edits(
             new StationEdits.Filter(
-                Selection.ALL, Set.of("flag", "adjust"), false, asOfCommit, any -> true))
+                Selection.ALL, Change.Rule.KINDS, false, asOfCommit, any -> true))
         .map(all -> all.stream().map(StationEdits.Entry::edit).toList());
   }
 

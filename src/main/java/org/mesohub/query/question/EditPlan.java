@@ -62,12 +62,15 @@ public final class EditPlan {
   /** By each rule that names a heading, the instrument that has its values. */
   private final Map<Edit, Target> byHeading = new HashMap<>();
 
+  private final EstimateCells estimates;
+
   private boolean hasPeers;
 
   private EditPlan(ReadContext context, StationEdits store, StationEdits.Request request) {
     this.context = context;
     this.store = store;
     this.request = request;
+    this.estimates = new EstimateCells(context);
   }
 
   /**
@@ -76,15 +79,30 @@ public final class EditPlan {
    * @param context acts for the caller, reaches the peers whose stations may be meant, and accepts
    *     their failures
    * @param store commits for the same caller
+   * @param cells puts for the same caller
    * @param oneSite whether edits of coordinates leave the other sites of their stations alone
    */
   public static Future<StationEdits.Outcome> commit(
-      ReadContext context, StationEdits store, StationEdits.Request request, boolean oneSite) {
+      ReadContext context,
+      StationEdits store,
+      EstimateCells.Writer cells,
+      StationEdits.Request request,
+      boolean oneSite) {
     var plan = new EditPlan(context, store, request);
     return plan.listStations()
         .compose(listed -> StoredNames.inSequence(request.edits(), plan::findHeading))
         .compose(found -> plan.resolve(oneSite))
+        .compose(done -> plan.putCells(cells))
         .compose(done -> plan.commit());
+  }
+
+  /** A dry run comes first, so that a request that is refused leaves no cells. */
+  private Future<?> putCells(EstimateCells.Writer cells) {
+    return request.dryRun() || !estimates.needsPut()
+        ? Future.succeededFuture()
+        : store
+            .edit(new StationEdits.Request(resolved, true, request.principal(), request.networks()))
+            .compose(checked -> estimates.put(cells));
   }
 
   private Future<?> listStations() {
@@ -160,6 +178,11 @@ public final class EditPlan {
       if (edit.change() instanceof Change.Rule rule) {
         Target heading = byHeading.get(sent);
         Change.Rule meant = heading == null ? rule : rule.of(heading.toString());
+        if (rule instanceof Change.Estimate) {
+          boolean isOfRow = EstimateCells.isOfRow(edit);
+          resolved.add(edit.with(isOfRow ? meant : withDays(edit.with(meant), meant)));
+          continue;
+        }
         List<Edit> named = named(edit, entersAgain ? rule : withDays(edit.with(meant), meant));
         rules.addAll(named);
         resolved.addAll(named);
@@ -193,6 +216,15 @@ public final class EditPlan {
     for (Edit edit : resolved) {
       if (edit.change() instanceof Change.Release) {
         compared = compared.compose(before -> requireLocalRows(edit.station()));
+      }
+    }
+    for (int i = 0; i < resolved.size(); i++) {
+      int index = i;
+      if (resolved.get(index).change() instanceof Change.Estimate) {
+        compared =
+            compared
+                .compose(before -> estimates.resolve(resolved.get(index)))
+                .map(found -> resolved.set(index, found));
       }
     }
     int asked = rules.size();
@@ -426,14 +458,7 @@ public final class EditPlan {
     }
     var adjust = (Change.Adjust) rule;
     String unit = adjust.unit().isEmpty() ? "" : Units.code(adjust.unit()).orElse(adjust.unit());
-    return List.of(
-        edit.with(
-            new Change.Adjust(
-                targets.get(0).toString(),
-                adjust.operation(),
-                adjust.amount(),
-                unit,
-                rule.daysZone())));
+    return List.of(edit.with(adjust.as(adjust.operation(), unit).of(targets.get(0).toString())));
   }
 
   private Future<StationEdits.Outcome> commit() {

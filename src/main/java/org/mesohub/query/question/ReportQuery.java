@@ -6,7 +6,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -26,6 +25,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.ReadCode;
+import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.NetworkDescription;
 import org.mesohub.query.context.Notices;
@@ -232,7 +232,7 @@ final class ReportQuery implements ReportAnswer {
     }
 
     private Future<List<Edit>> rules() {
-      var kinds = Set.of("flag", "adjust");
+      var kinds = Change.Rule.KINDS;
       return context
           .edits(
               new StationEdits.Filter(subject.site.selection(), kinds, false, commit, any -> true))

@@ -15,6 +15,7 @@ import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Change.Operation;
 import org.mesohub.observation.station.Description;
 import org.mesohub.observation.station.Description.Field;
+import org.mesohub.observation.station.Drift;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.Join;
 import org.mesohub.observation.station.Period;
@@ -28,6 +29,8 @@ import org.mesohub.proto.v1.StationJoin;
 import org.mesohub.proto.v1.StationPeriod;
 import org.mesohub.proto.v1.StationSensor;
 import org.mesohub.proto.v1.ValueAdjustment;
+import org.mesohub.proto.v1.ValueDrift;
+import org.mesohub.proto.v1.ValueEstimate;
 import org.mesohub.proto.v1.ValueFlag;
 
 /**
@@ -46,6 +49,24 @@ public final class EditCodec {
     return edit.stamp().equals(Stamp.NONE)
         ? message.build()
         : message.setStamp(write(edit.stamp())).setId(edit.id()).build();
+  }
+
+  /**
+   * As {@link #write(Edit)}, for another cluster. A drift or an estimate travels inside a bad flag,
+   * so that a release without it does not take the stored values as reviewed.
+   */
+  public static StationEdit writeForPeer(Edit edit) {
+    StationEdit message = write(edit);
+    if (!(edit.change() instanceof Change.Rule rule && rule.needsStandIn())) {
+      return message;
+    }
+    var flag = ValueFlag.newBuilder().setVariable(rule.variable()).setGrade(ValueFlag.Grade.BAD);
+    return message.toBuilder()
+        .setFlag(
+            message.hasEstimate()
+                ? flag.setEstimate(message.getEstimate())
+                : flag.setDrift(message.getAdjust()))
+        .build();
   }
 
   static StationEdit.Builder unstamped(Edit edit) {
@@ -75,6 +96,7 @@ public final class EditCodec {
                   .setGrade(ValueFlag.Grade.valueOf(flag.grade().name()))
                   .setByValue(flag.isByValue()));
       case Change.Adjust adjust -> message.setAdjust(write(adjust));
+      case Change.Estimate estimate -> message.setEstimate(write(estimate));
       case Change.Withdraw withdraw -> message.setWithdraw(withdraw.target());
       case Change.Remove _ -> message.setRemove(true);
     };
@@ -85,6 +107,8 @@ public final class EditCodec {
   }
 
   static Edit read(StationEdit message, Stamp stamp) {
+    TimeRange period =
+        range(message.hasFromUs(), message.getFromUs(), message.hasToUs(), message.getToUs());
     Change change =
         switch (message.getChangeCase()) {
           case DESCRIBE -> read(message.getDescribe());
@@ -95,8 +119,9 @@ public final class EditCodec {
                   message.getRename(), message.hasJoin() ? read(message.getJoin()) : null);
           case RELEASE_FROM_US -> new Change.Release(message.getReleaseFromUs());
           case REMOVE -> removal(message.getRemove());
-          case FLAG -> read(message.getFlag()).inDaysOf(message.getDaysZone());
-          case ADJUST -> read(message.getAdjust()).inDaysOf(message.getDaysZone());
+          case FLAG -> read(message.getFlag(), period).inDaysOf(message.getDaysZone());
+          case ADJUST -> read(message.getAdjust(), period).inDaysOf(message.getDaysZone());
+          case ESTIMATE -> read(message.getEstimate()).inDaysOf(message.getDaysZone());
           case WITHDRAW -> new Change.Withdraw(message.getWithdraw());
           case CHANGE_NOT_SET ->
               throw new IllegalArgumentException(
@@ -104,7 +129,7 @@ public final class EditCodec {
         };
     return new Edit(
         new StationKey(message.getNetwork(), message.getStation()),
-        range(message.hasFromUs(), message.getFromUs(), message.hasToUs(), message.getToUs()),
+        period,
         change,
         message.getReason(),
         stamp,
@@ -229,6 +254,14 @@ public final class EditCodec {
         sensor.getVariable(), sensor.getHeightM(), sensor.getModel(), sensor.getSerial());
   }
 
+  private static Change.Rule read(ValueFlag flag, TimeRange period) {
+    return switch (flag.getStandsForCase()) {
+      case DRIFT -> read(flag.getDrift(), period);
+      case ESTIMATE -> read(flag.getEstimate());
+      case STANDSFOR_NOT_SET -> read(flag);
+    };
+  }
+
   private static Change.Flag read(ValueFlag flag) {
     return switch (flag.getGrade()) {
       case GOOD, SUSPECT, BAD ->
@@ -246,6 +279,17 @@ public final class EditCodec {
     var message =
         ValueAdjustment.newBuilder().setVariable(adjust.variable()).setUnit(adjust.unit());
     String amount = adjust.amount().toPlainString();
+    Drift drift = adjust.drift();
+    if (drift != null) {
+      var line = ValueDrift.newBuilder().setEnd(drift.end().toPlainString());
+      bounds(drift.span(), line::setFromUs, line::setToUs);
+      return message.setDrift(
+          switch (adjust.operation()) {
+            case OFFSET -> line.setOffset(amount);
+            case GAIN -> line.setGain(amount);
+            case ROTATE -> line.setRotate(amount);
+          });
+    }
     return switch (adjust.operation()) {
       case OFFSET -> message.setOffset(amount);
       case GAIN -> message.setGain(amount);
@@ -253,24 +297,59 @@ public final class EditCodec {
     };
   }
 
-  private static Change.Adjust read(ValueAdjustment adjust) {
+  private static Change.Adjust read(ValueAdjustment adjust, TimeRange period) {
     return switch (adjust.getOperationCase()) {
       case OFFSET -> read(adjust, Operation.OFFSET, adjust.getOffset());
       case GAIN -> read(adjust, Operation.GAIN, adjust.getGain());
       case ROTATE -> read(adjust, Operation.ROTATE, adjust.getRotate());
+      case DRIFT -> drifting(adjust, adjust.getDrift(), period);
       case OPERATION_NOT_SET ->
-          throw new IllegalArgumentException("adjust: set one of offset, gain and rotate");
+          throw new IllegalArgumentException("adjust: set one of offset, gain, rotate and drift");
     };
   }
 
+  private static Change.Adjust drifting(ValueAdjustment adjust, ValueDrift line, TimeRange period) {
+    Change.Adjust start =
+        switch (line.getOperationCase()) {
+          case OFFSET -> read(adjust, Operation.OFFSET, line.getOffset());
+          case GAIN -> read(adjust, Operation.GAIN, line.getGain());
+          case ROTATE -> read(adjust, Operation.ROTATE, line.getRotate());
+          case OPERATION_NOT_SET ->
+              throw new IllegalArgumentException("drift: set one of offset, gain and rotate");
+        };
+    TimeRange span =
+        range(
+            true,
+            line.hasFromUs() ? line.getFromUs() : period.fromMicros(),
+            true,
+            line.hasToUs() ? line.getToUs() : period.toMicros());
+    return start.drifting(new Drift(number("the end of a drift", line.getEnd()), span));
+  }
+
   private static Change.Adjust read(ValueAdjustment adjust, Operation operation, String amount) {
-    if (!AMOUNT.matcher(amount).matches()) {
+    return new Change.Adjust(
+        adjust.getVariable(), operation, number(operation.toString(), amount), adjust.getUnit());
+  }
+
+  private static ValueEstimate.Builder write(Change.Estimate estimate) {
+    return ValueEstimate.newBuilder()
+        .setVariable(estimate.variable())
+        .setValue(estimate.value().toPlainString())
+        .setUnit(estimate.unit());
+  }
+
+  private static Change.Estimate read(ValueEstimate estimate) {
+    return new Change.Estimate(
+        estimate.getVariable(), number("estimate", estimate.getValue()), estimate.getUnit());
+  }
+
+  private static BigDecimal number(String what, String text) {
+    if (!AMOUNT.matcher(text).matches()) {
       throw new IllegalArgumentException(
           "%s '%.40s' is not a decimal number with at most 7 digits before the point and 6 after it"
-              .formatted(operation, amount));
+              .formatted(what, text));
     }
-    return new Change.Adjust(
-        adjust.getVariable(), operation, new BigDecimal(amount), adjust.getUnit());
+    return new BigDecimal(text);
   }
 
   public static StationHistory write(RecordHistory history) {

@@ -29,7 +29,7 @@ public final class Snapshots {
    * What this release may use of the catalogue; a snapshot that uses more is refused. The levels
    * are listed in {@code docs/development/stored-formats.md}.
    */
-  public static final int FEATURE_LEVEL = 21;
+  public static final int FEATURE_LEVEL = 22;
 
   /** Level that every voter must know before a chunk says how its values were read. */
   public static final int WITH_MEANINGS = 19;
@@ -39,6 +39,9 @@ public final class Snapshots {
 
   /** Level that every voter must know before a flag is {@link Change.Flag#isByValue by value}. */
   public static final int WITH_FLAGS_BY_VALUE = 21;
+
+  /** Level that every voter must know before an edit is a drift or an estimate. */
+  private static final int WITH_ESTIMATES = 22;
 
   // Every member reads these. A snapshot records them, so that no older release misreads it.
   private static final int WITHOUT_PARTS = 2;
@@ -159,6 +162,9 @@ public final class Snapshots {
 
   /** The same for one change. */
   public static int levelOf(Change change) {
+    if (change instanceof Change.Rule rule && rule.needsStandIn()) {
+      return WITH_ESTIMATES;
+    }
     if (change instanceof Change.Rule rule && rule.isByValue()) {
       return WITH_FLAGS_BY_VALUE;
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -14,12 +15,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -29,6 +33,7 @@ import org.mesohub.observation.rules.RulePeriod;
 import org.mesohub.observation.rules.Rules;
 import org.mesohub.observation.rules.Target;
 import org.mesohub.observation.station.Change.Grade;
+import org.mesohub.observation.station.Drift;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.storage.scan.result.Hits;
@@ -57,6 +62,25 @@ public final class GaugeRules {
   private static final Set<String> COUNTERS =
       Set.of(PlainNames.SINCE_0000_UTC, PlainNames.SINCE_LOCAL_MIDNIGHT, PlainNames.GAUGE_TOTAL);
 
+  /** The product of some gains. */
+  private record Factor(double constant, List<Drift.Line> drifts) {
+    static final Factor ONE = new Factor(1, List.of());
+
+    Factor times(GaugeCell.Gain gain) {
+      return new Factor(
+          constant * gain.factor(),
+          Stream.concat(drifts.stream(), Stream.ofNullable(gain.drift())).toList());
+    }
+
+    double at(long rowTime) {
+      double product = constant;
+      for (Drift.Line drift : drifts) {
+        product *= Decimal.toDouble(drift.digitsAt(rowTime), drift.scale());
+      }
+      return product;
+    }
+  }
+
   /**
    * @param spoils whether a flag that is not by value makes it bad, and so every amount that
    *     includes it
@@ -65,7 +89,7 @@ public final class GaugeRules {
    * @param gain of a report whose row has this time
    */
   private record State(
-      boolean bad, boolean spoils, boolean spoilsHours, @Nullable Grade rowGrade, double gain) {
+      boolean bad, boolean spoils, boolean spoilsHours, @Nullable Grade rowGrade, Factor gain) {
     State flagged(GaugeCell.Flag flag) {
       if (flag.grade() != Grade.BAD) {
         return new State(false, false, false, rowGrade, gain);
@@ -80,8 +104,8 @@ public final class GaugeRules {
       return new State(bad, spoils, spoilsHours, grade, gain);
     }
 
-    State times(double factor) {
-      return new State(bad, spoils, spoilsHours, rowGrade, gain * factor);
+    State times(GaugeCell.Gain other) {
+      return new State(bad, spoils, spoilsHours, rowGrade, gain.times(other));
     }
   }
 
@@ -90,12 +114,16 @@ public final class GaugeRules {
    *
    * @param bad the flag that leaves it out; null for none
    */
-  private record DayState(@Nullable Target bad, double gain) {}
+  private record DayState(@Nullable Target bad, Factor gain) {}
 
   /** By the time from which each applies. */
-  private final Timeline<State> states = new Timeline<>(new State(false, false, false, null, 1));
+  private final Timeline<State> states =
+      new Timeline<>(new State(false, false, false, null, Factor.ONE));
 
-  private final Timeline<DayState> days = new Timeline<>(new DayState(null, 1));
+  private final Timeline<DayState> days = new Timeline<>(new DayState(null, Factor.ONE));
+
+  /** The times of the rows whose reports are estimates. */
+  private final Set<Long> estimates = new HashSet<>();
 
   private static final class Timeline<T> {
     final NavigableMap<Long, T> changes = new TreeMap<>();
@@ -160,7 +188,22 @@ public final class GaugeRules {
             byDays
                 ? RulePeriod.rowsOfDays(flag.period(), kind)
                 : RulePeriod.rows(flag.period(), false, kind));
+      } else if (rule instanceof GaugeCell.Estimate estimate) {
+        estimates.add(estimate.micros());
       }
+    }
+    estimates.forEach(time -> exempt(time, kind));
+  }
+
+  /**
+   * No flag removes an estimate. That of a whole day is not divided, so it needs no exemption from
+   * the flags of days.
+   */
+  private void exempt(long time, Column kind) {
+    states.change(new TimeRange(time, time + 1), state -> state.withRow(Grade.GOOD));
+    if (!IntervalExtremes.coversDay(kind)) {
+      long start = time - Math.max(1, TimeUnit.SECONDS.toMicros(kind.intervalSeconds()));
+      days.change(new TimeRange(start, time), day -> new DayState(null, day.gain));
     }
   }
 
@@ -170,16 +213,16 @@ public final class GaugeRules {
   private void add(GaugeCell.Gain gain, TimeRange rows, boolean byDays, Repeats repeats) {
 
     repeats.add(
-        gain.factor(),
+        gain.drift() == null ? gain.factor() : gain.drift(),
         new Repeats.Entry(gain.cluster(), gain.target(), gain.period()),
         rows.fromMicros(),
         rows.toMicros(),
         (from, to) -> {
-          states.change(new TimeRange(from, to), state -> state.times(gain.factor()));
+          states.change(new TimeRange(from, to), state -> state.times(gain));
           if (byDays) {
             days.change(
                 new TimeRange(from - 1, to - 1),
-                day -> new DayState(day.bad, day.gain * gain.factor()));
+                day -> new DayState(day.bad, day.gain.times(gain)));
           }
         });
   }
@@ -205,7 +248,11 @@ public final class GaugeRules {
   }
 
   public double gain(long time) {
-    return states.at(time).gain;
+    return states.at(time).gain.at(time);
+  }
+
+  public boolean isEstimate(long time) {
+    return !estimates.isEmpty() && estimates.contains(time);
   }
 
   /**
@@ -243,7 +290,7 @@ public final class GaugeRules {
    * Turns the gain that a report without an interval has by its row into that of its amount's day.
    */
   public double gainOfDay(long rowTime, long instant) {
-    return days.at(instant).gain / days.at(rowTime - 1).gain;
+    return days.at(instant).gain.at(rowTime) / days.at(rowTime - 1).gain.at(rowTime);
   }
 
   /**

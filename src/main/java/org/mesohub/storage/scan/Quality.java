@@ -19,8 +19,8 @@ public enum Quality {
   public static final Column FAILED_CHECKS = Column.text("failed_checks");
 
   /**
-   * The column that a result has last if an adjustment may apply to it, whatever its quality: the
-   * labels of a row's adjusted values.
+   * The column that a result has last if an adjustment or an estimate may apply to it, whatever its
+   * quality: the labels of a row's adjusted values, and {@code LABEL:estimated}.
    */
   public static final Column ADJUSTED = Column.text("adjusted");
 

@@ -2,6 +2,7 @@ package org.mesohub.storage.scan;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -110,7 +111,7 @@ public final class QueryEdits {
   private boolean applies(Change.Rule rule) {
     boolean heedsFlags = query.quality() != Quality.KEEP || query.rules().removesBad();
     return query.rules() != RuleMode.RAW
-        && (heedsFlags || rule instanceof Change.Adjust)
+        && (heedsFlags || !(rule instanceof Change.Flag))
         && (query.variables().isEmpty()
             || readTargets.computeIfAbsent(rule.variable(), this::isRead));
   }
@@ -141,7 +142,9 @@ public final class QueryEdits {
     return query.of(query.selection().withStoredIds(ledger.renames()), query.limit());
   }
 
-  /** The rows without a value that is adjusted or flagged as bad; null if there are none. */
+  /**
+   * The rows without a value that is adjusted, estimated or flagged as bad; null if there are none.
+   */
   public static @Nullable AnswerBatch withoutChanged(AnswerBatch batch, Rules rules) {
     ObservationBatch rows = batch.rows();
     RuleCoverage coverage = rules.coverStored(rows);
@@ -153,9 +156,12 @@ public final class QueryEdits {
     for (ColumnVector cells : rows.columns()) {
       boolean[] adjusted = coverage.adjusted(cells.column());
       @Nullable Grade[] grades = coverage.grades(cells.column());
+      BitSet estimated = coverage.estimated(cells);
       for (int row = 0; row < keep.length; row++) {
         boolean changed =
-            (adjusted != null && adjusted[row]) || (grades != null && grades[row] == Grade.BAD);
+            (adjusted != null && adjusted[row])
+                || estimated.get(row)
+                || (grades != null && grades[row] == Grade.BAD);
         keep[row] &= !(changed && cells.isPresent(row));
       }
     }

@@ -2,6 +2,7 @@ package org.mesohub.storage.scan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * One entry of a cell of {@link Quality#FAILED_CHECKS}, such as {@code TMPF:range,bad}.
@@ -20,8 +21,19 @@ public record ValueMark(String label, List<String> words) {
    */
   public static final String UNADJUSTABLE = "unadjustable";
 
+  /**
+   * The value is an estimate, by a rule or by the flag of its source. {@link Quality#ADJUSTED} has
+   * those of rules too.
+   */
+  public static final String ESTIMATED = "estimated";
+
+  /** Follows {@link #ESTIMATED} for a rule, where the marks have the values that it replaces. */
+  public static final String REPLACED = "replaced";
+
   /** Starts the word with the removed value, which only the reads of statistics have. */
   public static final String VALUE = "=";
+
+  private static final Set<String> NOT_FAILED = Set.of(SUSPECT, ESTIMATED, REPLACED);
 
   /**
    * Whether the marks of a result have the removed values that a value over a longer interval may
@@ -53,8 +65,13 @@ public record ValueMark(String label, List<String> words) {
     return last.startsWith(VALUE) ? Double.parseDouble(last.substring(VALUE.length())) : Double.NaN;
   }
 
-  /** A suspect value is marked, but has not failed. */
+  /** A value that is only suspect or estimated is marked, but has not failed. */
   public boolean isFailed() {
-    return !words.equals(List.of(SUSPECT));
+    return !words.stream().allMatch(word -> NOT_FAILED.contains(word) || word.startsWith(VALUE));
+  }
+
+  /** The label in an entry of {@link Quality#ADJUSTED}, which may have no words. */
+  public static String labelOf(String entry) {
+    return entry.replaceFirst(":(" + UNADJUSTABLE + "|" + ESTIMATED + ")$", "");
   }
 }

@@ -60,6 +60,9 @@ public record UsableRows(
   private static Map<Column, ValueMark> parse(String cell, ObservationBatch batch) {
     var marks = new HashMap<Column, ValueMark>();
     for (ValueMark mark : ValueMark.parse(cell)) {
+      if (!mark.isFailed() && !mark.has(ValueMark.SUSPECT)) {
+        continue; // an estimate
+      }
       batch.columns().stream()
           .map(ColumnVector::column)
           .filter(column -> VariableDictionary.label(column).equals(mark.label()))

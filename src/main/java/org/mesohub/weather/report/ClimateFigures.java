@@ -55,6 +55,7 @@ final class ClimateFigures {
   private final List<IndexColumn> columns;
   private final StationIndices indices;
   private final List<StatisticsRow> traces;
+  private final List<StatisticsRow> estimates;
   private final List<StatisticsRow> statistics;
   private final Map<String, BitSet> incompleteByBasis = new HashMap<>();
 
@@ -119,7 +120,8 @@ final class ClimateFigures {
                 orNull(departure(one)),
                 completeDays(one),
                 hasTrace(one),
-                isIncomplete(one)));
+                isIncomplete(one),
+                isEstimated(one)));
       }
       return new Report.Period(label, length(), values);
     }
@@ -175,6 +177,13 @@ final class ClimateFigures {
           && isIncomplete(figure);
     }
 
+    /** Whether a figure rests on an estimate. */
+    boolean isEstimated(Figure figure) {
+      return estimates.stream()
+          .anyMatch(day ->
+              day.period().startsWith(label) && daily.reads(position(figure), day.variable()));
+    }
+
     boolean hasTrace(Figure figure) {
       String variable = figure.traceVariable();
       return !variable.isEmpty()
@@ -214,6 +223,8 @@ final class ClimateFigures {
     this.statistics = statistics;
     int trace = request.tracePosition();
     this.traces = statistics.stream().filter(row -> row.values()[trace] == 1).toList();
+    this.estimates =
+        statistics.stream().filter(row -> BasisWords.isEstimated(row.basis())).toList();
     this.daily = request.ofRecord("day");
     this.columns = daily.columns();
     String period = request.period(zone);

@@ -56,6 +56,9 @@ public final class DailyWorkbook {
   private static final String ADJUSTED =
       "A value of the day was corrected by an offset or a gain, which the station's climate report lists.";
 
+  private static final String ESTIMATED =
+      "Estimated, wholly or in part, by the data's source or by a reviewer. The station's climate report lists the reviewers' estimates.";
+
   private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
   private final Workbook book = new Workbook(pending, "Mesohub", null);
   private final Worksheet days = book.newWorksheet("Days");
@@ -72,6 +75,10 @@ public final class DailyWorkbook {
   private final SuspectTimes suspects;
   private int row;
   private boolean hasAdjusted;
+  private boolean hasEstimates;
+
+  /** The date, the station and the figure of each value that rests on an estimate. */
+  private final Set<String> estimates = new HashSet<>();
 
   /**
    * @param findings the unreviewed ones of temperature and rain; null if the checks failed
@@ -102,6 +109,11 @@ public final class DailyWorkbook {
         .forEach(day -> traces.add(day.period() + day.station()));
     for (StatisticsRow day : statistics) {
       LeftOver.of(day, request).ifPresent(rain -> leftOver.put(day.period() + day.station(), rain));
+      for (int figure = 0; figure < FIGURES.size(); figure++) {
+        if (BasisWords.isEstimated(day.basis()) && request.reads(figure, day.variable())) {
+          estimates.add(day.period() + day.station() + " " + figure);
+        }
+      }
     }
     return statistics;
   }
@@ -158,6 +170,11 @@ public final class DailyWorkbook {
     if (isWet && value < (isInches ? 0.005 : 0.05)) {
       format = "\\T";
       marks.add("trace");
+    }
+    if (estimates.remove(day.period() + day.station() + " " + figure)) {
+      format += "\\E";
+      marks.add("estimated");
+      hasEstimates = true;
     }
     if (request.incomplete(day.basis()).get(figure)) {
       format += "\\*";
@@ -243,6 +260,7 @@ public final class DailyWorkbook {
     notices.forEach(text -> note(about, "Notice", text));
     note(about, "Units", "High in %s, low in %s, rain in %s.".formatted(units.toArray()));
     EXPLANATION.lines().map(line -> line.split("\\|")).forEach(one -> note(about, one[0], one[1]));
+    note(about, "E", hasEstimates ? ESTIMATED : "");
     note(about, "Adjusted", hasAdjusted ? ADJUSTED : "");
     for (AnswerSources.Licensed terms : sources.licences()) {
       for (String id : terms.networks()) {

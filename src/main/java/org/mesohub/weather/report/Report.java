@@ -38,7 +38,7 @@ public record Report(
   /**
    * What is known about the rows that were read.
    *
-   * @param rules the station's flags and adjustments
+   * @param rules the station's flags, adjustments and estimates
    * @param removedValues by checks and flags
    * @param missingClusters those without a complete response
    * @param notices of the statistics
@@ -70,7 +70,8 @@ public record Report(
       @Nullable Double departure,
       int daysWithData,
       boolean hasTrace,
-      boolean isIncomplete) {}
+      boolean isIncomplete,
+      boolean isEstimated) {}
 
   public record Row(List<Cell> cells) {}
 

@@ -37,6 +37,7 @@ final class ReportTables {
 
   private static final Cell MISSING = Cell.of("M");
   private static final String INCOMPLETE = "*";
+  private static final String ESTIMATED = "E";
 
   private final ClimateFigures climate;
   private final Period whole;
@@ -237,7 +238,9 @@ final class ReportTables {
     if (Double.isNaN(value)) {
       return MISSING;
     }
-    String mark = period.isIncomplete(figure) ? INCOMPLETE : "";
+    String mark =
+        (period.isEstimated(figure) ? ESTIMATED : "")
+            + (period.isIncomplete(figure) ? INCOMPLETE : "");
     BigDecimal rounded = rounded(value, figure.kind() == Kind.COUNT ? 0 : decimals(figure));
     boolean isTrace =
         rounded.signum() == 0

@@ -38,6 +38,7 @@ import org.mesohub.storage.scan.StationTimeline;
 import org.mesohub.weather.report.ClimateFigures.Period;
 import org.mesohub.weather.report.Report.Note;
 import org.mesohub.weather.report.Report.Provenance;
+import org.mesohub.weather.statistics.BasisWords;
 import org.mesohub.weather.statistics.StationZones;
 import org.mesohub.weather.statistics.index.BasePeriod;
 
@@ -234,10 +235,15 @@ final class ReportText {
     return List.copyOf(all);
   }
 
-  private static String symbols() {
+  private String symbols() {
     return "M: missing, or withheld because too many days are missing. *: days"
         + " or hours are missing, so a total, maximum or count and its departure may be too low, and a"
-        + " minimum too high. T: trace. + after a date: also on earlier days.";
+        + " minimum too high. T: trace. + after a date: also on earlier days."
+        + (isEstimated() ? " E: estimated, wholly or in part." : "");
+  }
+
+  private boolean isEstimated() {
+    return whole.basis().contains(BasisWords.ESTIMATED);
   }
 
   private String days() {
@@ -335,7 +341,8 @@ final class ReportText {
             : "",
         others == 0 ? "" : "Flags and adjustments at other times: " + others + ".",
         hasRemoteRows ? "Flags and adjustments that only other clusters hold are not listed." : "",
-        whole.basis().contains("adjusted") ? "Some values are adjusted." : "");
+        whole.basis().contains("adjusted") ? "Some values are adjusted." : "",
+        isEstimated() ? "Some values are estimated." : "");
   }
 
   private static Stream<Edit> relevant(List<Edit> rules) {
@@ -365,19 +372,25 @@ final class ReportText {
     var rule = (Change.Rule) edit.change();
     TimeRange period = edit.period();
     String times =
-        joined(
-            " ",
-            period.fromMicros() > TimeRange.TIME_MIN_MICROS
-                ? "from " + time(period.fromMicros())
-                : "",
-            period.toMicros() < TimeRange.TIME_END_MICROS ? end(period.toMicros()) : "");
+        rule instanceof Change.Estimate
+            ? "at " + time(period.fromMicros())
+            : joined(
+                " ",
+                period.fromMicros() > TimeRange.TIME_MIN_MICROS
+                    ? "from " + time(period.fromMicros())
+                    : "",
+                period.toMicros() < TimeRange.TIME_END_MICROS ? end(period.toMicros()) : "");
     return new Note(
-        rule instanceof Change.Flag ? "Flag" : "Adjustment",
+        switch (rule) {
+          case Change.Flag _ -> "Flag";
+          case Change.Adjust _ -> "Adjustment";
+          case Change.Estimate _ -> "Estimate";
+        },
         joined(
                 ": ",
                 joined(
                     ", ",
-                    subject(Target.of(rule)) + " " + effect(rule),
+                    subject(Target.of(rule)) + " " + effect(rule, period),
                     times.isEmpty() ? "at all times" : times),
                 Disclosure.readable(FindingReason.published(edit)))
             + Overlaps.repetition(edit, listed));
@@ -393,13 +406,17 @@ final class ReportText {
         target.intervalSeconds() > 0 ? "over " + Wording.interval(target.intervalSeconds()) : "");
   }
 
-  private static String effect(Change.Rule rule) {
-    return rule instanceof Change.Adjust adjust
-        ? joined(
-            " ",
-            adjust.operation() + " " + adjust.amount().toPlainString(),
-            UnitSymbols.of(adjust.unit()))
-        : rule.effect();
+  private static String effect(Change.Rule rule, TimeRange period) {
+    return switch (rule) {
+      case Change.Flag flag -> flag.effect(period);
+      case Change.Adjust adjust ->
+          joined(
+              " ",
+              adjust.operation() + " " + adjust.amounts(period),
+              UnitSymbols.of(adjust.unit()));
+      case Change.Estimate estimate ->
+          joined(" ", estimate.value().toPlainString(), UnitSymbols.of(estimate.unit()));
+    };
   }
 
   /** A rule that includes its last minute ends a second after it. */

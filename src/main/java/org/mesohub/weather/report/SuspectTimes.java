@@ -40,7 +40,7 @@ public final class SuspectTimes {
         StationKey station = batch.stationAt(row);
         long time = batch.timeMicros()[row];
         ValueMark.parse(marks.dictionary()[marks.codes()[row]]).stream()
-            .filter(mark -> !mark.isFailed())
+            .filter(mark -> mark.has(ValueMark.SUSPECT) && !mark.isFailed())
             .flatMap(mark -> VariableDictionary.byLabel(mark.label()).stream())
             .forEach(column -> add(station, column, withinDay(column, time)));
       }

@@ -1,17 +1,20 @@
 package org.mesohub.weather.statistics;
 
 import java.time.LocalDate;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.ObservationBatch;
@@ -19,13 +22,14 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.storage.scan.Quality;
+import org.mesohub.storage.scan.ValueMark;
 import org.mesohub.storage.scan.VariableNames;
 import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.weather.statistics.series.SeriesInput;
 import org.mesohub.weather.statistics.time.Micros;
 import org.mesohub.weather.statistics.time.Periods;
 
-/** The periods of each series that have values which {@link Quality#ADJUSTED} lists. */
+/** The periods of each series that have adjusted or estimated values. */
 final class AdjustedPeriods {
 
   private static final int SPAN_BYTES = 200;
@@ -70,11 +74,21 @@ final class AdjustedPeriods {
     }
   }
 
-  private record Key(StationKey station, int input) {}
+  /**
+   * @param word one of {@link BasisWords#OF_CHANGES}
+   */
+  private record Key(StationKey station, int input, String word) {}
 
-  private final int position;
+  private record Mark(Use use, String word) {}
+
+  private static final String ESTIMATE_SUFFIX = ":" + ValueMark.ESTIMATED;
+
+  private final List<Column> header;
+  private final List<SeriesInput> inputs;
+  private @Nullable ObservationBatch lastBatch;
+  private ColumnVector.@Nullable Texts lastMarks;
   private final Map<String, List<Use>> byLabel = new HashMap<>();
-  private final Map<String, List<Use>> byCell = new HashMap<>();
+  private final Map<String, List<Mark>> byCell = new HashMap<>();
 
   /** The end of each span of consecutive periods, by its start. */
   private final Map<Key, NavigableMap<Long, Long>> spans = new HashMap<>();
@@ -82,8 +96,12 @@ final class AdjustedPeriods {
   private long count;
 
   AdjustedPeriods(List<Column> header, List<SeriesInput> inputs) {
-    this.position = header.indexOf(Quality.ADJUSTED);
-    for (Column column : position < 0 ? List.<Column>of() : header) {
+    this.header = header;
+    this.inputs = inputs;
+  }
+
+  private void findUses() {
+    for (Column column : header) {
       byLabel.put(
           VariableDictionary.label(column),
           IntStream.range(0, inputs.size())
@@ -103,13 +121,62 @@ final class AdjustedPeriods {
     };
   }
 
-  boolean isPossible() {
-    return position >= 0;
+  boolean isEmpty() {
+    return spans.isEmpty();
   }
 
-  /** Takes rows of one station. */
-  void add(ObservationBatch batch, int from, int to, Periods periods) {
-    var marks = (ColumnVector.Texts) batch.columns().get(position);
+  /** The {@link #marks} of a batch, which are found once for all its stations. */
+  @SuppressWarnings("ReferenceEquality")
+  ColumnVector.@Nullable Texts marksOf(ObservationBatch batch) {
+    if (batch != lastBatch) {
+      lastBatch = batch;
+      lastMarks = marks(batch);
+    }
+    return lastMarks;
+  }
+
+  /**
+   * The cells of {@link Quality#ADJUSTED}, with the estimates of sources, which only {@link
+   * Quality#FAILED_CHECKS} has. Null if the rows have neither.
+   */
+  static ColumnVector.@Nullable Texts marks(ObservationBatch batch) {
+    ColumnVector.Texts adjusted = texts(batch, Quality.ADJUSTED);
+    ColumnVector.Texts checked = texts(batch, Quality.FAILED_CHECKS);
+    if (checked == null
+        || Stream.of(checked.dictionary()).noneMatch(cell -> cell.contains(ValueMark.ESTIMATED))) {
+      return adjusted;
+    }
+    List<String> estimates =
+        Stream.of(checked.dictionary()).map(AdjustedPeriods::estimates).toList();
+    var all = new ColumnBuilder(Quality.ADJUSTED, batch.rows());
+    for (int row = 0; row < batch.rows(); row++) {
+      String cell =
+          (adjusted != null && adjusted.isPresent(row)
+                  ? adjusted.dictionary()[adjusted.codes()[row]]
+                  : "")
+              + (checked.isPresent(row) ? estimates.get(checked.codes()[row]) : "");
+      if (!cell.isEmpty()) {
+        all.text(row, cell.strip());
+      }
+    }
+    return (ColumnVector.Texts) all.vector(batch.rows());
+  }
+
+  static ColumnVector.@Nullable Texts texts(ObservationBatch batch, Column column) {
+    int position = batch.indexOf(column).orElse(-1);
+    return position < 0 ? null : (ColumnVector.Texts) batch.columns().get(position);
+  }
+
+  /** The entries for the estimates in a cell of failed checks, each after a blank. */
+  private static String estimates(String cell) {
+    return ValueMark.parse(cell).stream()
+        .filter(mark -> mark.has(ValueMark.ESTIMATED) && !mark.isFailed())
+        .map(mark -> " " + mark.label() + ESTIMATE_SUFFIX)
+        .collect(Collectors.joining());
+  }
+
+  /** Takes rows of one station, given the {@link #marks} of their batch. */
+  void add(ObservationBatch batch, ColumnVector.Texts marks, int from, int to, Periods periods) {
     ColumnVector dates = Assignment.tableDates(batch);
     long[] times = batch.timeMicros();
     for (int row = from, end; row < to; row = end) {
@@ -122,14 +189,15 @@ final class AdjustedPeriods {
   }
 
   /**
-   * Takes rows of one station that have the same cell of {@link Quality#ADJUSTED}.
+   * Takes rows of one station that have the same cell of {@link #marks}.
    *
    * @param dates their cells of the dates of a daily table; null for none
    */
   void add(
       StationKey station, String cell, Times rows, @Nullable ColumnVector dates, Periods periods) {
     ColumnVector stated = periods.usualMicros() < 23 * Micros.HOUR ? null : dates;
-    for (Use use : byCell.computeIfAbsent(cell, this::uses)) {
+    for (Mark mark : byCell.computeIfAbsent(cell, this::parse)) {
+      Use use = mark.use;
       // Where all anchors are equally far from their rows, one row of each period is enough.
       boolean isUniform = stated == null && !use.isDailyLow;
       for (int row = rows.from; row < rows.to; ) {
@@ -138,7 +206,7 @@ final class AdjustedPeriods {
         long next = anchor;
         if (periods.range().contains(anchor)) {
           TimeRange period = periods.at(anchor);
-          add(new Key(station, use.input), period);
+          add(new Key(station, use.input, mark.word), period);
           next = period.toMicros();
         }
         row = isUniform && next > anchor ? rows.rowAt(time + (next - anchor)) : row + 1;
@@ -146,10 +214,19 @@ final class AdjustedPeriods {
     }
   }
 
-  private List<Use> uses(String cell) {
-    return Arrays.stream(cell.split(" ", -1))
-        .flatMap(label -> byLabel.getOrDefault(label, List.of()).stream())
-        .toList();
+  private List<Mark> parse(String cell) {
+    if (byLabel.isEmpty()) {
+      findUses();
+    }
+    var marks = new ArrayList<Mark>();
+    for (String entry : cell.split(" ", -1)) {
+      boolean isEstimate = entry.endsWith(ESTIMATE_SUFFIX);
+      for (Use use :
+          byLabel.getOrDefault(isEstimate ? ValueMark.labelOf(entry) : entry, List.of())) {
+        marks.add(new Mark(use, isEstimate ? BasisWords.ESTIMATED : BasisWords.ADJUSTED));
+      }
+    }
+    return marks;
   }
 
   private void add(Key key, TimeRange period) {
@@ -167,9 +244,15 @@ final class AdjustedPeriods {
     return count * SPAN_BYTES;
   }
 
-  boolean has(StationKey station, int input, TimeRange period) {
-    NavigableMap<Long, Long> own = isPossible() ? spans.get(new Key(station, input)) : null;
-    Map.Entry<Long, Long> span = own == null ? null : own.lowerEntry(period.toMicros());
-    return span != null && span.getValue() > period.fromMicros();
+  /** Whether one of some inputs has values in a period for which a word of the basis stands. */
+  boolean has(StationKey station, int[] fed, String word, TimeRange period) {
+    for (int input : fed) {
+      NavigableMap<Long, Long> own = spans.get(new Key(station, input, word));
+      Map.Entry<Long, Long> span = own == null ? null : own.lowerEntry(period.toMicros());
+      if (span != null && span.getValue() > period.fromMicros()) {
+        return true;
+      }
+    }
+    return false;
   }
 }

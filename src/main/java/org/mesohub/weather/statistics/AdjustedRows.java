@@ -7,13 +7,12 @@ import java.util.Map;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.DayBlock;
-import org.mesohub.storage.scan.Quality;
 import org.mesohub.weather.statistics.time.Periods;
 
 /**
- * Records when a station has adjusted values, as a {@link DayBlock}, and replays that. Each text is
- * a cell of {@link Quality#ADJUSTED}, and has three columns: the first time, the step and the size
- * of each run of its rows.
+ * Records when a station has adjusted or estimated values, as a {@link DayBlock}, and replays that.
+ * Each text is a cell of {@link AdjustedPeriods#marks}, and has three columns: the first time, the
+ * step and the size of each run of its rows.
  */
 final class AdjustedRows {
   /** The name of the block, which no series can have. */

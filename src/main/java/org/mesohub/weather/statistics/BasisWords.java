@@ -1,6 +1,8 @@
 package org.mesohub.weather.statistics;
 
 import java.util.List;
+import java.util.function.Predicate;
+import org.mesohub.storage.scan.ValueMark;
 import org.mesohub.weather.statistics.precipitation.Doubt;
 
 /** The words that qualify the basis of a period. */
@@ -11,7 +13,13 @@ public final class BasisWords {
   /** Precedes {@link #DOUBTFUL} if the step is a rise to the level before a fall. */
   public static final String POSSIBLE_OUTAGE = "possible_outage";
 
-  private static final String ADJUSTED = "adjusted";
+  /** In the basis of a period that rests on an estimate. */
+  public static final String ESTIMATED = ValueMark.ESTIMATED;
+
+  static final String ADJUSTED = "adjusted";
+
+  /** The words for values that are not as they were measured. They end a basis, in this order. */
+  public static final List<String> OF_CHANGES = List.of(ADJUSTED, ESTIMATED);
 
   private BasisWords() {}
 
@@ -20,15 +28,16 @@ public final class BasisWords {
     return basis.contains(DOUBTFUL) && List.of(basis.split(" ", -1)).contains(DOUBTFUL);
   }
 
-  /** The basis of a period with adjusted values. */
-  static String adjusted(String basis) {
-    return (basis + " " + ADJUSTED).strip();
+  public static boolean isEstimated(String basis) {
+    return basis.contains(ESTIMATED) && List.of(basis.split(" ", -1)).contains(ESTIMATED);
   }
 
-  /** The inverse of {@link #adjusted}; any other basis is unchanged. */
-  static String unadjusted(String basis) {
-    return basis.endsWith(ADJUSTED)
-        ? basis.substring(0, basis.length() - ADJUSTED.length()).strip()
-        : basis;
+  /** A basis with those {@link #OF_CHANGES} that pass a test. */
+  static String withChanges(String basis, Predicate<String> has) {
+    String all = basis;
+    for (String word : OF_CHANGES) {
+      all = has.test(word) ? (all + " " + word).strip() : all;
+    }
+    return all;
   }
 }

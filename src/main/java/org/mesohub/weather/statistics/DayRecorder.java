@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -55,8 +56,8 @@ public final class DayRecorder implements DaySummaries.Recorder {
     addAdjusted(rows);
     var labels = new HashMap<String, List<String>>();
     forEachMark(
-        rows,
-        Quality.FAILED_CHECKS,
+        AdjustedPeriods.texts(rows, Quality.FAILED_CHECKS),
+        rows.rows(),
         (cell, row) -> {
           var own = removed.computeIfAbsent(rows.stationAt(row), absent -> new HashMap<>());
           for (String label : labels.computeIfAbsent(cell, partition.removed::labels)) {
@@ -70,8 +71,8 @@ public final class DayRecorder implements DaySummaries.Recorder {
     Unadjustable.find(rows, 0, rows.rows(), (station, time, label) -> needRows.add(station));
     ColumnVector dates = Assignment.tableDates(rows);
     forEachMark(
-        rows,
-        Quality.ADJUSTED,
+        AdjustedPeriods.marks(rows),
+        rows.rows(),
         (cell, row) -> {
           StationKey station = rows.stationAt(row);
           if (dates != null && dates.isPresent(row)) {
@@ -82,10 +83,9 @@ public final class DayRecorder implements DaySummaries.Recorder {
         });
   }
 
-  private static void forEachMark(ObservationBatch rows, Column column, ObjIntConsumer<String> to) {
-    int position = rows.indexOf(column).orElse(-1);
-    var cells = position < 0 ? null : (ColumnVector.Texts) rows.columns().get(position);
-    for (int row = 0; cells != null && cells.dictionary().length > 0 && row < rows.rows(); row++) {
+  private static void forEachMark(
+      ColumnVector.@Nullable Texts cells, int rows, ObjIntConsumer<String> to) {
+    for (int row = 0; cells != null && cells.dictionary().length > 0 && row < rows; row++) {
       if (cells.isPresent(row)) {
         to.accept(cells.dictionary()[cells.codes()[row]], row);
       }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeRange;
@@ -37,7 +38,6 @@ final class Normals {
   private final int[] counts;
   private final Set<String> bases = new TreeSet<>();
   private String lastBasis = "";
-  private boolean adjusted;
   private double min = Double.NaN;
   private double minTime = Double.NaN;
   private double max = Double.NaN;
@@ -105,9 +105,7 @@ final class Normals {
     }
     if (!part.basis(row).equals(lastBasis)) {
       lastBasis = part.basis(row);
-      String basis = BasisWords.unadjusted(part.basis(row));
-      bases.addAll(List.of(basis.split(" ", -1)));
-      adjusted |= !basis.equals(part.basis(row));
+      bases.addAll(List.of(lastBasis.split(" ", -1)));
     }
     if (complete) {
       years++;
@@ -143,7 +141,11 @@ final class Normals {
     }
     System.arraycopy(
         new double[] {min, minTime, max, maxTime, years}, 0, values, width, RECORDS.size());
-    String basis = String.join(" ", bases).strip();
+    String basis =
+        bases.stream()
+            .filter(word -> !BasisWords.OF_CHANGES.contains(word))
+            .collect(Collectors.joining(" "))
+            .strip();
     return new StatisticsRow(
         first.station(),
         label,
@@ -153,6 +155,6 @@ final class Normals {
         first.unit(),
         values,
         Digits.share(coverage / periods),
-        adjusted ? BasisWords.adjusted(basis) : basis);
+        BasisWords.withChanges(basis, bases::contains));
   }
 }

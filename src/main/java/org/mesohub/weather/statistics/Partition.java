@@ -20,6 +20,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -150,7 +151,8 @@ final class Partition {
   }
 
   private void addMarks(StationKey station, Run run) {
-    if (!removed.isPossible() && !adjusted.isPossible()) {
+    ColumnVector.Texts changes = adjusted.marksOf(run.batch);
+    if (!removed.isPossible() && changes == null) {
       return;
     }
     // Rows that follow stored days begin with a margin within those.
@@ -161,8 +163,8 @@ final class Partition {
     if (removed.isPossible()) {
       removed.add(from, run.to, periods(station).range());
     }
-    if (adjusted.isPossible()) {
-      adjusted.add(run.batch, from, run.to, periods(station));
+    if (changes != null) {
+      adjusted.add(run.batch, changes, from, run.to, periods(station));
       unadjustable.add(run.batch, from, run.to, periods(station).range());
     }
   }
@@ -436,7 +438,7 @@ final class Partition {
     int[] fed = feeding.build().toArray();
     StationFacts known = facts.get(station);
     boolean assumesZone = known != null && known.zoneChanged();
-    if (!assumesZone && !adjusted.isPossible()) {
+    if (!assumesZone && adjusted.isEmpty()) {
       return results;
     }
     return () -> {
@@ -444,11 +446,9 @@ final class Partition {
       for (int row = 0; part != null && row < part.size(); row++) {
         String basis = part.basis(row);
         basis = assumesZone ? (basis + " " + StationZones.ASSUMED).strip() : basis;
-        boolean isAdjusted = false;
-        for (int i : fed) {
-          isAdjusted |= adjusted.has(station, i, part.period(row));
-        }
-        part.setBasis(row, isAdjusted ? BasisWords.adjusted(basis) : basis);
+        TimeRange period = part.period(row);
+        part.setBasis(
+            row, BasisWords.withChanges(basis, word -> adjusted.has(station, fed, word, period)));
       }
       return part;
     };

@@ -55,6 +55,9 @@ final class Operations {
               draw ->
                   draw.id() + draw.period() + " of=temperature" + draw.oneOf("at", "peer", "copy"),
               RuleOperations::adjustTwice),
+          Operation.onData("drift", 2, draw -> draw.id() + draw.span(), RuleOperations::drift),
+          Operation.onData(
+              "estimate", 3, draw -> draw.id() + draw.span(), RuleOperations::estimate),
           Operation.onData("put-back", 4, draw -> draw.id() + draw.span(), RuleOperations::putBack),
           Operation.onData(
               "withdraw",

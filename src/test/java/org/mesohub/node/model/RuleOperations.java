@@ -15,12 +15,13 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.node.model.oracle.Oracle;
 import org.mesohub.node.model.oracle.Row;
 import org.mesohub.node.model.oracle.Rule;
+import org.mesohub.node.model.oracle.Span;
 import org.mesohub.node.model.oracle.Station;
 import org.mesohub.node.model.oracle.Variable;
 import org.mesohub.node.model.oracle.View;
 import org.mesohub.node.model.oracle.World;
 
-/** Flags and adjustments. */
+/** Flags, adjustments and estimates. */
 final class RuleOperations {
   private RuleOperations() {}
 
@@ -50,6 +51,45 @@ final class RuleOperations {
       case TEMPERATURE -> adjust(step, oracle, Rule.Kind.OFFSET, 4 * offset, "Cel");
       default -> throw new IllegalArgumentException("no adjustment is defined for " + step);
     };
+  }
+
+  /** The offset of each slot is exact in binary, and in the digits to which a drift is rounded. */
+  static Operation.@Nullable Action drift(Step step, Oracle oracle) {
+    Span span = step.span();
+    double start = 1 / 16.0 + step.number() % 3;
+    var rule = new Rule(Rule.Kind.OFFSET, TEMPERATURE.withExtremes(), span, start, -0.125);
+    double end = start + rule.slope() * (span.to() - span.from());
+    // A bound at midnight would make it a rule of days, and one beside it would tilt the line.
+    return span.from() % Span.SLOTS_PER_DAY == 0 && span.to() % Span.SLOTS_PER_DAY == 0
+        ? null
+        : add(
+            step,
+            oracle,
+            rule,
+            "adjust -v air_temperature --offset=%sCel --offset-end=%sCel".formatted(start, end),
+            step.period());
+  }
+
+  /** Replaces the first humidity of the step's span. */
+  static Operation.@Nullable Action estimate(Step step, Oracle oracle) {
+    int slot =
+        oracle.station(step.id()).rows().stream()
+            .filter(
+                row -> step.span().contains(row.slot()) && row.raw().containsKey(Variable.HUMIDITY))
+            .mapToInt(Row::slot)
+            .findFirst()
+            .orElse(-1);
+    double value = 30.375 + step.number() % 60;
+    var rule =
+        new Rule(Rule.Kind.ESTIMATE, List.of(Variable.HUMIDITY), new Span(slot, slot + 1), value);
+    return slot < 0
+        ? null
+        : add(
+            step,
+            oracle,
+            rule,
+            "estimate -v relative_humidity --value=" + value + "%",
+            " --at " + Span.time(slot));
   }
 
   /**
@@ -105,13 +145,18 @@ final class RuleOperations {
 
   private static Operation.@Nullable Action add(
       Step step, Oracle oracle, Rule rule, String command) {
+    return add(step, oracle, rule, command, step.periodOfRows());
+  }
+
+  private static Operation.@Nullable Action add(
+      Step step, Oracle oracle, Rule rule, String command, String times) {
     Station station = oracle.station(step.id());
     return station.has(rule)
         ? null
         : Edits.command(
             step,
             oracle,
-            command + " --reason test -s " + step.id() + step.periodOfRows(),
+            command + " --reason test -s " + step.id() + times,
             register -> register.add(rule, station));
   }
 

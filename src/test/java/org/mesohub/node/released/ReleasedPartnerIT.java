@@ -66,6 +66,7 @@ class ReleasedPartnerIT {
       }
       assertThat(everything(old, "fresh@fresh") + old.run("get --history -f csv -n fresh@fresh"))
           .doesNotContain(PRIVATE);
+      assertReplacedValuesAreLeftOut(fresh, old);
 
       // Each owner loses everything in turn, and its partner invites it again.
       for (Link link : links) {
@@ -80,6 +81,23 @@ class ReleasedPartnerIT {
         owner.run("peer copy %1$s %1$s".formatted(keeper.name));
         assertWhole(owner, keeper.name + "@" + keeper.name, "local", keeper);
       }
+    }
+  }
+
+  /** A copy of 0.5.0 cannot apply a drift or an estimate, and must not use the stored values. */
+  private static void assertReplacedValuesAreLeftOut(Site owner, Site old)
+      throws InterruptedException {
+    String rule = " fresh/B -v air_temperature --reason test ";
+    owner.run("estimate" + rule + "--at 2024-01-01T05:00Z --value 30Cel");
+    owner.run(
+        "adjust" + rule + "--from 2024-01-03 --to 2024-01-04 --offset 1Cel --offset-end 2Cel");
+    String counts =
+        "stats -f csv -s fresh@fresh/B -v air_temperature --stat count --zone UTC --scope local";
+    eventually(
+        counts,
+        () -> assertThat(columns(old.run(counts), "count")).containsExactly("23.0", "24.0"));
+    for (String kind : List.of("estimate", "adjust")) {
+      owner.run(kind + " --withdraw " + columns(owner.run(kind + " --list -f csv"), "id").get(0));
     }
   }
 

@@ -28,6 +28,7 @@ import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.AnswerSources;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Unadjustable;
+import org.mesohub.storage.scan.ValueMark;
 import org.mesohub.storage.scan.derived.HeldValues;
 
 /**
@@ -122,6 +123,8 @@ public final class TableAnswer {
     if (marks >= 0) {
       for (String cell : ((ColumnVector.Texts) batch.rows().columns().get(marks)).dictionary()) {
         Stream.of(matching.named(cell).split(" ", -1))
+            .map(entry ->
+                entry.endsWith(":" + ValueMark.ESTIMATED) ? ValueMark.labelOf(entry) : entry)
             .filter(names::contains)
             .forEach(adjusted::add);
       }

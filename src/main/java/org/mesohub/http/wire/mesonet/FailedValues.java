@@ -101,7 +101,7 @@ final class FailedValues {
     boolean removes =
         !isUnadjustable
             && checks.failed() == Checks.Failed.MISSING
-            && Check.fails(mark.checks & ~StationColumns.ADJUSTED);
+            && Check.fails(mark.checks & ~(StationColumns.ADJUSTED | StationColumns.ESTIMATED));
     for (int row = from; row < to; row++) {
       if (coversAll || channels.source(mark.sensor, batch, row) == mark.source) {
         series.fail(mark.sensor, row + shift, mark.checks, removes);
@@ -117,6 +117,7 @@ final class FailedValues {
               .filter(check -> mark.has(check.word()))
               .mapToInt(check -> check.bit)
               .sum();
+      failed |= mark.has(ValueMark.ESTIMATED) ? StationColumns.ESTIMATED : 0;
       if (mark.has(ValueMark.UNADJUSTABLE)) {
         marks(mark.label(), StationColumns.UNADJUSTABLE).forEach(marks::add);
       } else if (failed != 0) {

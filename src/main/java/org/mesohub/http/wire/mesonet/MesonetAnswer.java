@@ -31,6 +31,7 @@ import org.mesohub.storage.scan.StationTimeline;
 import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.storage.segment.RowKey;
 import org.mesohub.weather.statistics.AmountNotices;
+import org.mesohub.weather.statistics.BasisWords;
 import org.mesohub.weather.statistics.Statistic;
 import org.mesohub.weather.statistics.StatisticsRow;
 
@@ -453,6 +454,9 @@ public final class MesonetAnswer {
       series.states[position][0] = 0;
       if (sensor.getValue().stream().anyMatch(one -> one.is("adjusted"))) {
         series.fail(position, 0, StationColumns.ADJUSTED, false);
+      }
+      if (sensor.getValue().stream().anyMatch(one -> one.is(BasisWords.ESTIMATED))) {
+        series.fail(position, 0, StationColumns.ESTIMATED, false);
       }
       position++;
     }

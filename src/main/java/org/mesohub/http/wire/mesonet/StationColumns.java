@@ -36,6 +36,9 @@ final class StationColumns {
   /** Beside the bits of the checks: the value is missing, because it cannot be adjusted. */
   static final int UNADJUSTABLE = 32;
 
+  /** Beside the bits of the checks: the value is an estimate. */
+  static final int ESTIMATED = 16;
+
   private static final int ROWS_FIRST = 2;
 
   /** The arrays of a sensor take as much as so many cells, even for one row. */
@@ -383,12 +386,16 @@ final class StationColumns {
 
   /** Which checks a value failed, as bits; 0 for none. */
   int failures(int sensor, int row) {
-    return marks(sensor, row) & ~(ADJUSTED | UNADJUSTABLE);
+    return marks(sensor, row) & ~(ADJUSTED | UNADJUSTABLE | ESTIMATED);
   }
 
   /** Whether some value of a sensor in a range of times was adjusted. */
   boolean isAdjusted(int sensor, TimeRange range) {
     return hasMark(sensor, range, ADJUSTED);
+  }
+
+  boolean hasEstimates(int sensor) {
+    return hasMark(sensor, TimeRange.ALL, ESTIMATED);
   }
 
   /** Whether a sensor lacks a value that cannot be adjusted. */
@@ -416,16 +423,20 @@ final class StationColumns {
     return false;
   }
 
-  /** Marks the values of the last sensor that are derived from adjusted inputs of their rows. */
+  /**
+   * Marks the values of the last sensor that are derived from adjusted or estimated inputs of their
+   * rows.
+   */
   void inheritAdjusted(StationColumns from) {
     int last = sensors.size() - 1;
     byte[] own = null;
     for (Sensor used : sensors.get(last).derivedFrom()) {
       int input = from.sensors.indexOf(used);
       for (int row = 0; from.failures[input] != null && row < rows; row++) {
-        if (states[last][row] >= 0 && (from.marks(input, row) & ADJUSTED) != 0) {
+        int marks = from.marks(input, row) & (ADJUSTED | ESTIMATED);
+        if (states[last][row] >= 0 && marks != 0) {
           own = own == null ? new byte[rows] : own;
-          own[row] = ADJUSTED;
+          own[row] |= (byte) marks;
         }
       }
     }

@@ -260,6 +260,9 @@ final class StationJson {
     if (series.isAdjusted(at, TimeRange.ALL)) {
       json.writeBooleanField("adjusted", true);
     }
+    if (series.hasEstimates(at)) {
+      json.writeBooleanField("estimated", true);
+    }
     if (series.hasUnadjustable(at)) {
       json.writeBooleanField("unadjustable", true);
     }

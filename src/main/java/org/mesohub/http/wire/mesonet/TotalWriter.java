@@ -9,6 +9,7 @@ import org.mesohub.http.wire.Site;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.weather.statistics.BasisWords;
 
 /** Writes the precipitation totals of one station, as members of an object. */
 final class TotalWriter {
@@ -58,8 +59,10 @@ final class TotalWriter {
     if (!Double.isNaN(total.get("doubt"))) {
       JsonValues.number(json, "doubt" + suffix, total.get("doubt"));
     }
-    if (total.is("adjusted")) {
-      json.writeBooleanField("adjusted" + suffix, true);
+    for (String word : BasisWords.OF_CHANGES) {
+      if (total.is(word)) {
+        json.writeBooleanField(word + suffix, true);
+      }
     }
   }
 

@@ -7,11 +7,12 @@ import java.awt.geom.Line2D;
 import java.awt.geom.Rectangle2D;
 import org.mesohub.storage.scan.ValueMark;
 
-/** The background of flagged or adjusted values in a plot. Each kind has its own hatching. */
+/** The background of flagged, adjusted or estimated values in a plot. */
 enum Band {
   BAD(ValueMark.BAD, "Flagged bad (omitted)", 0xb3261e, 1),
   SUSPECT(ValueMark.SUSPECT, "Flagged suspect", 0xc98a1b, 0),
-  ADJUSTED(Doubts.ADJUSTED, "Adjusted", 0x7b4bb7, -1);
+  ADJUSTED(Doubts.ADJUSTED, "Adjusted", 0x7b4bb7, -1),
+  ESTIMATED(ValueMark.ESTIMATED, "Estimated", 0x1b7f79, -1);
 
   private static final double SPACING = 6;
 

@@ -31,7 +31,7 @@ import org.mesohub.storage.scan.ValueMark;
 public final class SeriesTable {
   /** The marks that are listed only for a column that has any. */
   private static final List<String> OF_RULES =
-      List.of(ValueMark.BAD, ValueMark.SUSPECT, Doubts.ADJUSTED);
+      List.of(ValueMark.BAD, ValueMark.SUSPECT, Doubts.ADJUSTED, ValueMark.ESTIMATED);
 
   /** Rows held at once: 40 days by the minute. */
   private static final int HELD_MAX = 60_000;
@@ -228,9 +228,10 @@ public final class SeriesTable {
   /**
    * Writes {@code "spacing":seconds,"impossible":{"variable":values left out...},
    * "time":[seconds...],"columns":[{...,"values":[...]}...]}. A column with marked values also has
-   * the rows {@code bad}, {@code suspect} and {@code adjusted}. {@code badValues} has the values of
-   * the rows {@code bad}, which are null in {@code values}. {@code stored} has the number of a
-   * column's values before any is left out, and their first and last time.
+   * the rows {@code bad}, {@code suspect}, {@code adjusted} and {@code estimated}. {@code
+   * badValues} has the values of the rows {@code bad}, which are null in {@code values}. {@code
+   * stored} has the number of a column's values before any is left out, and their first and last
+   * time.
    */
   public void write(JsonGenerator json) throws IOException {
     json.writeNumberField("spacing", spacingSeconds());

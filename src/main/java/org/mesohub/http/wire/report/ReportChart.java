@@ -28,7 +28,7 @@ final class ReportChart {
   private static final String MAXIMUM = "TX";
   private static final String MINIMUM = "TN";
   private static final String PRECIPITATION = "RR";
-  private static final Value UNKNOWN = new Value("", null, null, null, 0, false, true);
+  private static final Value UNKNOWN = new Value("", null, null, null, 0, false, true, false);
 
   private final List<Period> parts;
   private final boolean isYear;

@@ -84,11 +84,7 @@ final class FollowingRules {
     } else if (coversOthers) {
       warnings.add(
           "%s %s of %s (%s) also applies to the moved values; withdraw it if it should not"
-              .formatted(
-                  rule instanceof Change.Flag ? "flag" : "adjustment",
-                  edit.id(),
-                  station,
-                  rule.effect()));
+              .formatted(rule.noun(), edit.id(), station, rule.effect(edit.period())));
     }
     copies.forEach(
         copy -> edits.add(edit.of(station).with(copy).repeated(edit.period().intersect(period))));
@@ -96,6 +92,9 @@ final class FollowingRules {
   }
 
   private static Change copy(Edit edit, Change.Rule rule, Column to) {
+    if (rule instanceof Change.Estimate) {
+      return rule.of(Target.exactly(to).toString());
+    }
     String variable = Target.ofInstrument(to).toString();
     if (!(rule instanceof Change.Adjust adjust)) {
       return rule.of(variable);
@@ -103,17 +102,13 @@ final class FollowingRules {
     boolean isOffset = adjust.operation() == Change.Operation.OFFSET;
     var copy =
         isOffset && Compass.isDirection(to)
-            ? new Change.Adjust(
-                variable, Change.Operation.ROTATE, adjust.amount(), "", rule.daysZone())
-            : new Change.Adjust(
-                variable,
+            ? adjust.as(Change.Operation.ROTATE, "")
+            : adjust.as(
                 adjust.operation(),
-                adjust.amount(),
-                isOffset && adjust.unit().isEmpty() ? to.unit() : adjust.unit(),
-                rule.daysZone());
+                isOffset && adjust.unit().isEmpty() ? to.unit() : adjust.unit());
     try {
       EditCheck.check(copy, to);
-      return copy;
+      return copy.of(variable);
     } catch (IllegalArgumentException e) {
       throw ApiException.invalid(
           "adjustment %s cannot follow its values: %s; nothing was changed: withdraw it first"

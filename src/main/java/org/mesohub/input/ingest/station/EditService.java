@@ -67,7 +67,7 @@ public record EditService(
 
   /** The kinds that are never in pages. */
   private static final Set<String> INLINE_KINDS =
-      Set.of("flag", "adjust", "rename", "release", "withdraw");
+      Set.of("flag", "adjust", "estimate", "rename", "release", "withdraw");
 
   @Override
   public Future<Outcome> edit(Request request) {

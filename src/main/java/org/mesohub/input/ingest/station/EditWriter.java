@@ -110,6 +110,13 @@ public record EditWriter(
     return isSupported(state, Snapshots.levelOf(edits));
   }
 
+  void requireSupported(CatalogueState state, List<Edit> edits) {
+    if (!isSupported(state, edits)) {
+      throw ApiException.unavailable(
+          "not every member is known to support public notes and reasons, flags by value, drifts or estimates; nothing was stored: start and upgrade all members");
+    }
+  }
+
   /** Whether every member can store a feature level. */
   boolean isSupported(CatalogueState state, int level) {
     return mayWrite.test(level) || Snapshots.levelOf(state) >= level;
@@ -140,11 +147,7 @@ public record EditWriter(
       Map<Stamp, List<Edit>> shortened,
       CommitRows.Builder command,
       CommitRecord.Builder record) {
-    if (!isSupported(state, edits)) {
-      throw ApiException.unavailable(
-          "not every member is known to support public notes and reasons of stations, or flags by value; nothing was stored: start and upgrade all members");
-    }
-
+    requireSupported(state, edits);
     long before =
         shortened.isEmpty()
             ? 0

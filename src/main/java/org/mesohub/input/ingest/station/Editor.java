@@ -91,6 +91,7 @@ final class Editor {
         .filter(edit -> edit.change() instanceof Change.Adjust)
         .forEach(this::warnOfRepeats);
     if ((added.isEmpty() && amended.isEmpty()) || request.dryRun()) {
+      writer.requireSupported(state, added);
       return writer.isCurrent(state) ? outcome(0, added) : null;
     }
     // A withdrawal also reaches the copies of partners, which get no private note.
@@ -191,7 +192,7 @@ final class Editor {
                 ? Kind.REVERT
                 : first instanceof Change.Flag
                     ? Kind.FLAG
-                    : first instanceof Change.Adjust ? Kind.ADJUST : Kind.STATIONS)
+                    : first instanceof Change.Rule ? Kind.ADJUST : Kind.STATIONS)
         .setReverts(
             targets.isEmpty()
                 ? ""
@@ -354,7 +355,8 @@ final class Editor {
 
   /**
    * Whether a rule has an effect. A repeated rule is new only if it has the other public mark, or
-   * is a flag that a later one contradicts, which the request does not repeat afterwards.
+   * is a flag or an estimate that a later one contradicts, which the request does not repeat
+   * afterwards.
    */
   private boolean isNewRule(Edit edit, Change.Rule rule) {
     var station = new StationSelector(edit.station().network(), edit.station().station());
@@ -407,15 +409,22 @@ final class Editor {
   }
 
   private static boolean conflict(Change.Rule a, Change.Rule b) {
-    return a instanceof Change.Flag flag
-        ? b instanceof Change.Flag other && flag.grade() != other.grade()
-        : b instanceof Change.Adjust;
+    return switch (a) {
+      case Change.Flag flag -> b instanceof Change.Flag other && flag.grade() != other.grade();
+      case Change.Adjust _ -> b instanceof Change.Adjust;
+      case Change.Estimate _ -> b instanceof Change.Estimate;
+    };
   }
 
   private static String warning(Edit edit, Edit overlapped) {
-    return overlapped.change() instanceof Change.Flag flag
-        ? "flag %s of %s (%s) is overridden where the periods overlap"
-            .formatted(overlapped.id(), overlapped.station(), flag.grade())
-        : Overlaps.warning(edit, overlapped);
+    var known = (Change.Rule) overlapped.change();
+    return known instanceof Change.Adjust
+        ? Overlaps.warning(edit, overlapped)
+        : "%s %s of %s (%s) is overridden where the periods overlap"
+            .formatted(
+                known.noun(),
+                overlapped.id(),
+                overlapped.station(),
+                known.effect(overlapped.period()));
   }
 }

@@ -133,7 +133,8 @@ final class IdChanges {
       }
       EditScope was = before.renames().scope(edit);
       var rule = (Change.Rule) edit.change();
-      String name = "rule %s (%s %s)".formatted(edit.id(), rule.variable(), rule.effect());
+      String name =
+          "rule %s (%s %s)".formatted(edit.id(), rule.variable(), rule.effect(edit.period()));
       if (was != null && now.stations().size() > was.stations().size()) {
         warnings.add(
             name

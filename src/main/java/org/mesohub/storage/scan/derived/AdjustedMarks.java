@@ -11,15 +11,18 @@ import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.storage.scan.Channels;
 import org.mesohub.storage.scan.Quality;
+import org.mesohub.storage.scan.ValueMark;
 import org.mesohub.storage.scan.derived.Air.Input;
 
 /**
- * Adds to {@link Quality#ADJUSTED} the derived variables whose values depend on an adjusted one.
- * Immutable.
+ * Adds to {@link Quality#ADJUSTED} the derived variables whose values depend on an adjusted or
+ * estimated one. Immutable.
  */
 final class AdjustedMarks {
-  /** A column of the header that may supply a target, with its label between spaces. */
-  private record Source(int position, String word) {}
+  private static final String ESTIMATE = ":" + ValueMark.ESTIMATED;
+
+  /** A column of the header that may supply a target, with its label. */
+  private record Source(int position, String label) {}
 
   private record Target(Channels channels, int index, List<Source> sources) {
     static Target of(List<Column> header, Channels channels, int index, Column column) {
@@ -29,13 +32,13 @@ final class AdjustedMarks {
           index,
           IntStream.range(0, header.size())
               .filter(i -> Channels.quantities(List.of(plain(header.get(i)))).equals(quantity))
-              .mapToObj(i -> new Source(i, " " + VariableDictionary.label(header.get(i)) + " "))
+              .mapToObj(i -> new Source(i, VariableDictionary.label(header.get(i))))
               .toList());
     }
 
-    boolean isAdjusted(String padded, ObservationBatch batch, int row) {
+    boolean isMarked(String padded, String suffix, ObservationBatch batch, int row) {
       for (Source source : sources) {
-        if (padded.contains(source.word)
+        if (padded.contains(" " + source.label + suffix + " ")
             && (!channels.isMixed(index)
                 || channels.source(index, batch, row) == source.position)) {
           return true;
@@ -83,10 +86,10 @@ final class AdjustedMarks {
   }
 
   /**
-   * Writes the cell of a row. A derived value depends on the adjusted inputs if it changes without
-   * them.
+   * Writes the cell of a row. A derived value depends on the marked inputs if it changes without
+   * them, and is estimated if any of those is.
    *
-   * @param air the row's inputs; the adjusted ones are cleared
+   * @param air the row's inputs; the marked ones are cleared
    * @param filled a bit for each variable that was derived in the row
    */
   void write(ObservationBatch batch, int row, Air air, int filled, ColumnBuilder out) {
@@ -100,19 +103,23 @@ final class AdjustedMarks {
     for (int i = 0; i < values.length; i++) {
       values[i] = (filled >> i & 1) == 0 ? Double.NaN : air.derive(derived.get(i));
     }
-    for (int i = 0; i < inputs.size(); i++) {
-      if (given.get(i).isAdjusted(padded, batch, row)) {
-        air.set(inputs.get(i), Double.NaN);
-      }
-    }
     var text = new StringBuilder(cell);
-    for (int i = 0; i < values.length; i++) {
-      boolean adjusted =
-          Double.isNaN(values[i])
-              ? observed.get(i).isAdjusted(padded, batch, row)
-              : Double.compare(values[i], air.derive(derived.get(i))) != 0;
-      if (adjusted && !padded.contains(" " + labels.get(i) + " ")) {
-        text.append(' ').append(labels.get(i));
+    var isMarked = new boolean[values.length];
+    for (String suffix : cell.contains(ESTIMATE) ? List.of(ESTIMATE, "") : List.of("")) {
+      for (int i = 0; i < inputs.size(); i++) {
+        if (given.get(i).isMarked(padded, suffix, batch, row)) {
+          air.set(inputs.get(i), Double.NaN);
+        }
+      }
+      for (int i = 0; i < values.length; i++) {
+        boolean depends =
+            Double.isNaN(values[i])
+                ? observed.get(i).isMarked(padded, suffix, batch, row)
+                : Double.compare(values[i], air.derive(derived.get(i))) != 0;
+        if (depends && !isMarked[i] && !padded.contains(" " + labels.get(i) + suffix + " ")) {
+          text.append(' ').append(labels.get(i)).append(suffix);
+        }
+        isMarked[i] |= depends;
       }
     }
     out.text(row, text.toString());

@@ -187,7 +187,7 @@ public record RowPredicate(
     double min = stats.min(test.column());
     double max = stats.max(test.column());
     if (review.rules().isEmpty() || Double.isNaN(min)) {
-      return test.mayMatch(min, max);
+      return review.rules().hasEstimates() || test.mayMatch(min, max);
     }
     Bounds bounds = stats.reviewed(Bounds.of(min, max), test.column(), review.rules());
     return test.mayMatch(bounds.lower(), bounds.upper());

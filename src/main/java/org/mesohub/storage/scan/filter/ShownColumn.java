@@ -110,6 +110,9 @@ public final class ShownColumn {
       Column column = stored.get(i);
       Bounds own = Bounds.of(stats.min(column), stats.max(column));
       if (Double.isNaN(own.min())) {
+        if (review.rules().hasEstimates() && !stats.isAbsent(column)) {
+          return Bounds.of(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
+        }
         continue;
       }
       own = review.rules().isEmpty() ? own : stats.reviewed(own, column, review.rules());

@@ -1,8 +1,8 @@
 package org.mesohub.storage.scan.result;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -39,6 +39,13 @@ public final class ValueChecks {
 
   private static final int UNADJUSTABLE = 16;
 
+  /** Only marked, like the next. */
+  private static final int ESTIMATED = 32;
+
+  private static final int REPLACED = 64;
+
+  private static final int FAILED = OUT_OF_RANGE | REFUSED_BY_SOURCE | BAD | UNADJUSTABLE;
+
   /** By bit. */
   private static final List<String> WORDS =
       List.of(
@@ -46,7 +53,9 @@ public final class ValueChecks {
           ValueMark.SOURCE,
           ValueMark.BAD,
           ValueMark.SUSPECT,
-          ValueMark.UNADJUSTABLE);
+          ValueMark.UNADJUSTABLE,
+          ValueMark.ESTIMATED,
+          ValueMark.REPLACED);
 
   /** By the low six bits of a state: the value of the last digit; NaN for no value. */
   private static final double[] STEPS = new double[Long.SIZE];
@@ -95,6 +104,7 @@ public final class ValueChecks {
     if (others.apply(VariableDictionary.flags(column)) instanceof ColumnVector.Texts flags) {
       var verdicts = new Verdict[flags.dictionary().length];
       var atSynoptic = new Verdict[verdicts.length];
+      var isEstimate = new boolean[verdicts.length];
       for (int row = 0; row < rows; row++) {
         if (!flags.isPresent(row) || !cells.isPresent(row)) {
           continue;
@@ -103,14 +113,15 @@ public final class ValueChecks {
         if (verdicts[code] == null) {
           verdicts[code] = Verdict.of(flags.dictionary()[code], false);
           atSynoptic[code] = Verdict.of(flags.dictionary()[code], true);
+          isEstimate[code] = Verdict.isEstimate(flags.dictionary()[code]);
         }
         Verdict verdict =
             verdicts[code] != atSynoptic[code] && Verdict.isSynoptic(stations.apply(row).network())
                 ? atSynoptic[code]
                 : verdicts[code];
-        if (verdict == Verdict.FAILED) {
+        if (verdict == Verdict.FAILED || isEstimate[code]) {
           failures = failures == null ? new byte[rows] : failures;
-          failures[row] |= REFUSED_BY_SOURCE;
+          failures[row] |= (byte) (verdict == Verdict.FAILED ? REFUSED_BY_SOURCE : ESTIMATED);
         }
       }
     }
@@ -152,7 +163,8 @@ public final class ValueChecks {
       int mark = flag.grade() == Grade.BAD ? BAD : SUSPECT;
       for (int row = flag.from(); row < flag.to(); row++) {
         boolean passes = flag.grade() == Grade.GOOD || states[row] < 0;
-        all[row] = (byte) (passes ? 0 : mark | (automatic == null ? 0 : automatic[row]));
+        int found = automatic == null ? 0 : automatic[row];
+        all[row] = (byte) (passes ? found & ESTIMATED : mark | found);
       }
     }
     return all;
@@ -262,7 +274,7 @@ public final class ValueChecks {
     byte[] states = Arrays.copyOf(cells.states(), rows);
     for (int row = 0, end; row < rows; row = end) {
       end = RunBounds.end(failures, row, rows);
-      if ((failures[row] & ~SUSPECT) != 0) {
+      if ((failures[row] & FAILED) != 0) {
         Arrays.fill(states, row, end, CellState.MISSING);
       }
     }
@@ -303,25 +315,45 @@ public final class ValueChecks {
           ValueRange bounds = bounds(hits, coverage, source);
           byte[] automatic =
               checks ? failures(hits::picked, pickedStations(hits), cells, bounds, rows) : null;
+          boolean hasValues = column.intervalSeconds() < valuesBelow;
           byte[] failures =
-              withUnadjustable(
-                  graded(automatic, coverage, stored, rows), coverage, stored, cells, rows);
+              withEstimates(
+                  withUnadjustable(
+                      graded(automatic, coverage, stored, rows), coverage, stored, cells, rows),
+                  coverage.estimated(stored),
+                  valuesBelow > 0 ? ESTIMATED | REPLACED : ESTIMATED,
+                  rows);
           if (failures == null) {
             return null;
           }
           return new RowLabels.Marks(
               failures,
               ValueChecks::words,
-              column.intervalSeconds() < valuesBelow
-                  ? failedValues(failures, CellConversion.apply(cells, rows, column, true))
+              hasValues
+                  ? failedValues(
+                      failures,
+                      CellConversion.apply(coverage.beforeEstimates(stored), rows, column, true))
                   : null);
         });
   }
 
-  /** By row, the value if it has failed; otherwise NaN. */
+  /** Gives the estimated rows one mark in place of any other. */
+  private static byte @Nullable [] withEstimates(
+      byte @Nullable [] marks, BitSet estimated, int mark, int rows) {
+    if (estimated.isEmpty()) {
+      return marks;
+    }
+    byte[] all = marks == null ? new byte[rows] : marks;
+    estimated.stream().forEach(row -> all[row] = (byte) mark);
+    return all;
+  }
+
+  /** By row, the value if it has failed or was replaced; otherwise NaN. */
   private static IntToDoubleFunction failedValues(byte[] failures, ColumnVector cells) {
     return row ->
-        (failures[row] & ~SUSPECT) != 0 && cells.isPresent(row) ? cells.doubleAt(row) : Double.NaN;
+        (failures[row] & (FAILED | REPLACED)) != 0 && cells.isPresent(row)
+            ? cells.doubleAt(row)
+            : Double.NaN;
   }
 
   private static String words(int failure) {
@@ -350,21 +382,21 @@ public final class ValueChecks {
             rows,
             (column, source) -> {
               boolean[] adjusted = coverage.adjusted(source);
-              ColumnVector cells = adjusted == null ? null : hits.picked(source);
-              if (adjusted == null || cells == null) {
+              ColumnVector cells = coverage.covers(source) ? hits.picked(source) : null;
+              if (cells == null) {
                 return null;
               }
               byte[] states = cells.states();
-              var marks = new byte[rows];
-              for (int row = 0; row < rows; row++) {
+              byte[] marks = adjusted == null ? null : new byte[rows];
+              for (int row = 0; adjusted != null && marks != null && row < rows; row++) {
                 marks[row] = (byte) (adjusted[row] && states[row] >= 0 ? 1 : 0);
               }
-              return new RowLabels.Marks(
-                  Objects.requireNonNull(
-                      withUnadjustable(
-                          marks, coverage, cells, coverage.adjustOrMissing(cells), rows)),
-                  mark -> mark == UNADJUSTABLE ? words(mark) : "",
-                  null);
+              marks =
+                  withUnadjustable(marks, coverage, cells, coverage.adjustOrMissing(cells), rows);
+              marks = withEstimates(marks, coverage.estimated(cells), ESTIMATED, rows);
+              return marks == null
+                  ? null
+                  : new RowLabels.Marks(marks, mark -> mark == 1 ? "" : words(mark), null);
             });
   }
 

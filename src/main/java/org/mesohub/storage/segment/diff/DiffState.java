@@ -7,6 +7,7 @@ import java.util.List;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.station.Change;
 import org.mesohub.storage.segment.Batches;
 import org.mesohub.storage.segment.PutChanges;
 import org.mesohub.storage.segment.PutCounts;
@@ -88,7 +89,7 @@ public final class DiffState {
     for (int c = 0; c < written.length; c++) {
       there.differs(c, inRow, storedRow, singles, differs);
       for (int i = 0; i < singles; i++) {
-        if (differs[i]) {
+        if (differs[i] && !(there.hasCell(c, storedRow[i]) && onlyFills(inRow[i]))) {
           isChanged[inRow[i]] = true;
           overwrites[inRow[i]] |= there.hasCell(c, storedRow[i]);
         } else {
@@ -100,6 +101,11 @@ public final class DiffState {
     for (int i : repeated) {
       layOver(matchedGroup[i], there, matchedRow[i]);
     }
+  }
+
+  /** A value may arrive after an estimate has found its cell absent, and must then stay. */
+  private boolean onlyFills(int row) {
+    return incoming.originAt(row).source().equals(Change.Estimate.SOURCE);
   }
 
   /**
@@ -159,6 +165,7 @@ public final class DiffState {
       for (int c = 0; c < current.length; c++) {
         differs[c] =
             columns.get(c).states()[row] != CellState.ABSENT
+                && !(stored.hasCell(c, storedRow) && onlyFills(row))
                 && !(current[c] == NONE
                     ? stored.isSame(c, row, storedRow)
                     : among.isSame(c, row, current[c]));

@@ -420,6 +420,13 @@ public final class IndexRequest {
     return positions;
   }
 
+  /** Whether the index at a position is made of a variable of the {@link #statistics}. */
+  public boolean reads(int position, String variable) {
+    return indices.get(position).element().needs().stream()
+        .flatMap(List::stream)
+        .anyMatch(variable::equals);
+  }
+
   /** The word of a basis that names what the normal of the index at a position leaves out. */
   String leftOutWord(int position, List<String> labels) {
     return indices.get(position).name() + LEFT_OUT + String.join("+", labels);

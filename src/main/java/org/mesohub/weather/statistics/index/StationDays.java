@@ -37,7 +37,8 @@ final class StationDays {
           BasisWords.POSSIBLE_OUTAGE,
           BasisWords.DOUBTFUL,
           "derived",
-          "adjusted");
+          "adjusted",
+          BasisWords.ESTIMATED);
 
   /** The value of each entry of a series, in the series' unit; NaN to leave the day to others. */
   interface Reading {

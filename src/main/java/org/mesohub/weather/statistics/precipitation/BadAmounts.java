@@ -1,15 +1,20 @@
 package org.mesohub.weather.statistics.precipitation;
 
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.mesohub.observation.Column;
 import org.mesohub.weather.statistics.days.Evidence;
 import org.mesohub.weather.statistics.time.Micros;
 
-/** The amounts of a station that a review has removed. A longer total may include them. */
+/**
+ * The amounts of a station that a review has removed or replaced. A longer total may include them.
+ */
 public final class BadAmounts {
   private static final int ENTRY_BYTES = 100;
 
@@ -20,6 +25,9 @@ public final class BadAmounts {
 
   /** By kind and end. Consecutive dry amounts are one entry. */
   private final Map<Integer, NavigableMap<Long, Amount>> byKind = new HashMap<>(0);
+
+  /** By kind and end of each estimate, by how much the amount that it replaces exceeds it. */
+  private final Map<Integer, NavigableMap<Long, Double>> estimates = new HashMap<>(0);
 
   /**
    * @param kinds {@link Reports#kinds}
@@ -52,29 +60,49 @@ public final class BadAmounts {
     own.put(time, amount);
   }
 
+  /**
+   * Takes the estimate of a report.
+   *
+   * @param excess of the replaced amount over it; a missing one counts as 0
+   */
+  public void addEstimate(int kind, long time, double excess) {
+    estimates.computeIfAbsent(kind, absent -> new TreeMap<>()).put(time, excess);
+  }
+
   private static boolean isDry(Amount amount) {
     return amount.millimetres() <= Amounts.TRACE;
   }
 
   boolean isEmpty() {
-    return byKind.isEmpty();
+    return byKind.isEmpty() && estimates.isEmpty();
   }
 
-  /** As {@link Evidence#explains}, for a total and the shorter amounts inside it. */
+  /** Whether an amount is an estimate. That of a table's day may lie in another zone. */
+  boolean isEstimate(Amount amount) {
+    long reach = amount.length() / 2;
+    return !estimates
+        .getOrDefault(amount.kind(), Collections.emptyNavigableMap())
+        .subMap(amount.end() - reach, amount.end() + reach)
+        .isEmpty();
+  }
+
+  /**
+   * As {@link Evidence#explains}, for a total and the shorter amounts inside it. A total also has a
+   * fault if it lacks rain that was estimated.
+   */
   boolean explain(Amount total, List<Amount> inside) {
-    for (Map.Entry<Integer, NavigableMap<Long, Amount>> entry : byKind.entrySet()) {
-      Column kind = kinds.get(entry.getKey());
-      if (isOfGauge(entry.getKey(), total)
-          && entry.getKey() != total.kind()
-          && 3 * kind.intervalSeconds() * Micros.SECOND <= 2 * total.length()
-          && explain(entry.getValue(), total, inside)) {
-        return true;
-      }
-    }
-    return false;
+    return !isEstimate(total)
+        && Stream.concat(byKind.keySet().stream(), estimates.keySet().stream())
+            .distinct()
+            .anyMatch(kind ->
+                isOfGauge(kind, total)
+                    && kind != total.kind()
+                    && 3 * kinds.get(kind).intervalSeconds() * Micros.SECOND <= 2 * total.length()
+                    && explain(kind, total, inside));
   }
 
-  private boolean explain(NavigableMap<Long, Amount> removed, Amount total, List<Amount> inside) {
+  private boolean explain(int kind, Amount total, List<Amount> inside) {
+    NavigableMap<Long, Amount> removed = byKind.getOrDefault(kind, Collections.emptyNavigableMap());
     double good = 0;
     long known = 0;
     for (Amount one : inside) {
@@ -90,10 +118,20 @@ public final class BadAmounts {
       known += Math.min(one.end(), total.end()) - Math.max(one.start(), total.start());
     }
     bad = Double.isNaN(bad) ? Math.max(0, total.measured() - good) : bad;
+    Collection<Double> excesses =
+        estimates
+            .getOrDefault(kind, Collections.emptyNavigableMap())
+            .subMap(total.start() + Micros.MINUTE, false, total.end() + Micros.MINUTE, true)
+            .values();
+    bad += excesses.stream().mapToDouble(excess -> excess).sum();
+    if (!excesses.isEmpty() && total.measured() < good + Math.min(0, bad) / 2) {
+      return true;
+    }
     double rounding =
         Math.min(bad / 2, Math.max(Counter.JITTER, ROUNDING_SHARE * total.measured()));
-    return Evidence.explains(
-        good, good + bad, total.measured(), rounding, known + Evidence.EDGE >= total.length());
+    return bad > 0
+        && Evidence.explains(
+            good, good + bad, total.measured(), rounding, known + Evidence.EDGE >= total.length());
   }
 
   private boolean isOfGauge(int kind, Amount total) {
@@ -102,8 +140,11 @@ public final class BadAmounts {
 
   /** Heap in use, an estimate. */
   public long bytes() {
-    return byKind.isEmpty()
+    return isEmpty()
         ? 0
-        : (long) ENTRY_BYTES * byKind.values().stream().mapToInt(Map::size).sum();
+        : (long) ENTRY_BYTES
+            * Stream.concat(byKind.values().stream(), estimates.values().stream())
+                .mapToInt(Map::size)
+                .sum();
   }
 }

@@ -265,6 +265,7 @@ public final class Gauge {
               : new GaugeRules(cell, Reports.isDrySynop(kind) ? kind.withSensor(0) : kind);
     }
     if (!rules.isEmpty()
+        && !rules.isEstimate(rowTime)
         && (rules.isBad(rowTime) || (!counts && interval > 0 && isBadAmount(rowTime)))) {
       return false;
     }
@@ -332,7 +333,7 @@ public final class Gauge {
     if (start < replaced) {
       return Double.NaN; // a total since midnight, part of which the earlier gauge has reported
     }
-    if (rules.isEmpty() && gains.isEmpty()) {
+    if ((rules.isEmpty() && gains.isEmpty()) || rules.isEstimate(end == lastTime ? lastRow : end)) {
       return millimetres;
     }
     long instant = Reports.instant(kind, start, end);

@@ -138,20 +138,23 @@ public final class AmountInput implements StorableInput {
     removed += reports;
   }
 
-  /** Adds the amounts that a review has removed from some rows. */
+  /** Adds the amounts that a review has removed from some rows, or replaced. */
   void addRemoved(int from, int to, BadAmounts bad) {
     badCells.forEach(
         from,
         to,
-        (row, column, value) -> {
+        (row, column, value, estimate) -> {
           int kind = kindKeys.indexOf(key(column));
           if (kind >= 0
               && !Reports.isCounter(column)
               && Units.convertible(column.unit(), subject.amountUnit())) {
-            bad.add(
-                kind,
-                reports.times()[row],
-                Units.convert(value, column.unit(), subject.amountUnit()));
+            Units.Conversion unit = Units.conversion(column.unit(), subject.amountUnit());
+            if (Double.isNaN(estimate)) {
+              bad.add(kind, reports.times()[row], unit.apply(value));
+            } else {
+              double replaced = Double.isNaN(value) ? 0 : value;
+              bad.addEstimate(kind, reports.times()[row], unit.apply(replaced - estimate));
+            }
           }
         });
   }

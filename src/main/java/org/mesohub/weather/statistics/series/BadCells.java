@@ -12,23 +12,32 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.ValueMark;
 
-/** The values of a batch that are flagged as bad or out of range, as far as its marks have them. */
+/**
+ * The values of a batch that are flagged as bad, out of range or replaced by estimates, as far as
+ * its marks have them.
+ */
 final class BadCells {
-  /** Takes a removed value, in the unit of its column. */
+  /** Takes values in the unit of their column. */
   interface Visitor {
-    void accept(int row, Column column, double value);
+    /**
+     * @param removed NaN if an estimate stands in for a missing value, or for one that no longer
+     *     report includes
+     * @param estimate NaN for none
+     */
+    void accept(int row, Column column, double removed, double estimate);
   }
 
-  private record Cell(Column column, double value) {}
-
   private final int position;
-  private final Map<String, Column> byLabel = new HashMap<>();
+  private final Map<String, Integer> byLabel = new HashMap<>();
   private ColumnVector.@Nullable Texts marks;
+  private List<ColumnVector> values = List.of();
 
   BadCells(List<Column> header) {
     this.position = header.indexOf(Quality.FAILED_CHECKS);
     if (position >= 0) {
-      header.forEach(column -> byLabel.put(VariableDictionary.label(column), column));
+      for (int i = 0; i < header.size(); i++) {
+        byLabel.put(VariableDictionary.label(header.get(i)), i);
+      }
     }
   }
 
@@ -36,7 +45,10 @@ final class BadCells {
     var cells = position < 0 ? null : (ColumnVector.Texts) batch.columns().get(position);
     boolean hasValues =
         cells != null
-            && Stream.of(cells.dictionary()).anyMatch(cell -> cell.contains(ValueMark.VALUE));
+            && Stream.of(cells.dictionary())
+                .anyMatch(
+                    cell -> cell.contains(ValueMark.VALUE) || cell.contains(ValueMark.REPLACED));
+    values = batch.columns();
     marks = hasValues ? cells : null;
   }
 
@@ -46,11 +58,14 @@ final class BadCells {
     for (int row = from; cells != null && row < to; row++) {
       if (cells.isPresent(row)) {
         for (ValueMark mark : ValueMark.parse(cells.dictionary()[cells.codes()[row]])) {
-          Column column = byLabel.get(mark.label());
+          Integer at = byLabel.get(mark.label());
           // A source that rejects a value and publishes the day's report vouches for that report.
           boolean isBad = mark.has(ValueMark.BAD) || mark.has(ValueMark.RANGE);
-          if (column != null && isBad && !Double.isNaN(mark.value())) {
-            visitor.accept(row, column, mark.value());
+          if (at != null && isBad && !Double.isNaN(mark.value())) {
+            visitor.accept(row, values.get(at).column(), mark.value(), Double.NaN);
+          } else if (at != null && mark.has(ValueMark.REPLACED) && values.get(at).isPresent(row)) {
+            visitor.accept(
+                row, values.get(at).column(), mark.value(), values.get(at).doubleAt(row));
           }
         }
       }

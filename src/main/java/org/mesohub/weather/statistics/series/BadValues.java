@@ -20,16 +20,26 @@ final class BadValues {
 
   private final List<Bad> values = new ArrayList<>(0);
 
+  /** The estimates among the extremes, which have no fault of another value. */
+  private final List<Bad> estimates = new ArrayList<>(0);
+
+  void addEstimate(DailySummary.Source source, long time) {
+    if (source.sign() != 0) {
+      estimates.add(new Bad(source, time, Double.NaN));
+    }
+  }
+
   void add(DailySummary.Source source, long time, double number) {
     values.add(new Bad(source, time, number));
   }
 
   void forgetBefore(long time) {
     values.removeIf(one -> one.time < time);
+    estimates.removeIf(one -> one.time < time);
   }
 
   boolean isEmpty() {
-    return values.isEmpty();
+    return values.isEmpty() && estimates.isEmpty();
   }
 
   /**
@@ -40,6 +50,12 @@ final class BadValues {
    * @param good the same extreme of the good finer values; NaN if it is not known
    */
   boolean explain(DailySummary.Source source, long end, double number, long occurred, double good) {
+    // The day of a table's report may have been moved to the zone of the request.
+    if (estimates.stream()
+        .anyMatch(
+            one -> one.source.equals(source) && Math.abs(one.time - end) < source.interval() / 2)) {
+      return false;
+    }
     int sign = source.sign();
     double rounding = ROUNDING + ROUNDING_SHARE * Math.abs(number);
     double least = Double.isNaN(good) ? Double.NEGATIVE_INFINITY : sign * good;
@@ -68,6 +84,6 @@ final class BadValues {
   }
 
   long bytes() {
-    return (long) VALUE_BYTES * values.size();
+    return (long) VALUE_BYTES * (values.size() + estimates.size());
   }
 }

@@ -198,6 +198,11 @@ final class DailySummary {
     }
   }
 
+  /** Notes that the value of a source at a time is a person's estimate. */
+  void addEstimate(int position, long time) {
+    bad.addEstimate(sources.get(position), time);
+  }
+
   /**
    * Takes each report of a source whose values hold, after {@link #add} if it has a value.
    *

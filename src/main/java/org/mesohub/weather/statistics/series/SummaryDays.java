@@ -69,9 +69,12 @@ final class SummaryDays {
     input.removed.forEach(
         from,
         to,
-        (row, column, value) -> {
+        (row, column, value, estimate) -> {
           int source = input.sourceOf(column);
-          if (source >= 0) {
+          if (source >= 0 && !Double.isNaN(estimate)) {
+            summary.addEstimate(source, times[row]);
+          }
+          if (source >= 0 && !Double.isNaN(value)) {
             summary.addRemoved(source, times[row], Units.convert(value, column.unit(), input.unit));
           }
         });

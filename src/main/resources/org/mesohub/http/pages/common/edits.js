@@ -20,7 +20,8 @@ import { may, signedIn } from "./session.js";
  * @property {{timeUs?: string, author?: string, cluster?: string, source?: string}} [stamp]
  * @property {string} [withdrawnBy]
  * @property {{variable: string, grade: string}} [flag]
- * @property {{variable: string, offset?: string, gain?: string, rotate?: string, unit?: string}} [adjust]
+ * @property {Amounts & {variable: string, unit?: string, drift?: Amounts & Bounds & {end: string}}} [adjust]
+ * @property {{variable: string, value: string, unit?: string}} [estimate]
  * @property {Record<string, any>} [describe]
  * @property {Sensor} [sensor]
  * @property {string} [note]
@@ -30,6 +31,8 @@ import { may, signedIn } from "./session.js";
  * @property {string} [withdraw]
  */
 /** @typedef {{periods?: (Bounds & {fields?: Record<string, any>, sensors?: Sensor[]})[], notes?: (Bounds & Edit)[], formerIds?: string[]}} History */
+
+/** @typedef {{offset?: string, gain?: string, rotate?: string}} Amounts One of them is set. */
 
 export const MICROS = 1e6;
 

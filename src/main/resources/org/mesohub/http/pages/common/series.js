@@ -9,7 +9,7 @@ import { interval, variable } from "./words.js";
 /** @typedef {{count: number, first: number, last: number}} Extent All values of a column, also those that are omitted. */
 /** @typedef {Quantity & Extent & {date?: string}} Stored `date` is that of the first value, if it is from a daily table. */
 /**
- * @typedef {object} Cells `bad`, `suspect` and `adjusted` list rows.
+ * @typedef {object} Cells `bad`, `suspect`, `adjusted` and `estimated` list rows.
  * @property {string} unit
  * @property {(number | string | null)[]} values
  * @property {Extent} stored
@@ -17,6 +17,7 @@ import { interval, variable } from "./words.js";
  * @property {(number | string | null)[]} badValues those of the rows `bad`
  * @property {number[]} [suspect]
  * @property {number[]} [adjusted]
+ * @property {number[]} [estimated]
  */
 /** @typedef {Quantity & Cells} Column */
 /** @typedef {Quantity & {time: number, was: number | string | null, now: number | string | null, since: number, source: string}} Correction */

@@ -3,7 +3,7 @@
 import { PRECIPITATION, columnLabel } from "../common/series.js";
 import { isPrecipitation } from "../common/statistics.js";
 
-/** @typedef {"bad" | "suspect" | "adjusted"} Mark */
+/** @typedef {"bad" | "suspect" | "adjusted" | "estimated"} Mark */
 /** @typedef {import("../common/range.js").Range & {mark: Mark, label: string}} Span The label names the variable. */
 /** @typedef {import("../common/series.js").Quantity} Quantity */
 /**
@@ -23,6 +23,7 @@ export const MARKS = {
   bad: { label: "Flagged bad, not used", colour: "--bad", slope: 1 },
   suspect: { label: "Flagged suspect", colour: "--gust", slope: 0 },
   adjusted: { label: "Adjusted", colour: "--other", slope: -1 },
+  estimated: { label: "Estimated", colour: "--wind", slope: -1 },
 };
 export const MARK_NAMES = /** @type {Mark[]} */ (Object.keys(MARKS));
 
@@ -155,16 +156,15 @@ export function ruleSpans(edits, of, range) {
 }
 
 /**
- * The marks of aggregates. Without the rules, which anonymous readers may not list, only adjustments are known.
+ * The marks of aggregates. Without the rules, which anonymous readers may not list, no flags are known.
  * @type {(periods: import("../common/statistics.js").Period[], of: Measurand, context: import("../station/view.js").Context) => Span[]}
  */
 export function periodSpans(periods, of, { edits, range }) {
   const spans = ruleSpans(edits, of, range);
-  if (spans.some(({ mark }) => mark === "adjusted")) return spans;
-  return [
-    ...spans,
-    ...periods
-      .filter(({ basis }) => basis?.includes("adjusted"))
-      .map(({ start, end }) => /** @type {Span} */ ({ mark: "adjusted", label: of.label, from: start, to: end - 1 })),
-  ];
+  const ofBasis = (/** @type {Mark} */ mark) =>
+    periods
+      .filter(({ basis }) => basis?.includes(mark))
+      .map(({ start, end }) => ({ mark, label: of.label, from: start, to: end - 1 }));
+  const adjusted = spans.some(({ mark }) => mark === "adjusted") ? [] : ofBasis("adjusted");
+  return [...spans, ...adjusted, ...ofBasis("estimated")];
 }

@@ -15,7 +15,7 @@ import { VARIABLES, h } from "../common/words.js";
 const COORDINATES = ["latitude", "longitude", "surface_altitude"];
 
 /** @type {(context: Context) => Promise<Measurand[]>} The sensors at the end of the range, and all other stored variables; the usual ones first. */
-async function measurandsOf(context) {
+export async function measurandsOf(context) {
   const {
     stations: [station],
     units,

@@ -160,6 +160,7 @@ export function periodForm(selection, context, onClose) {
   const everything = h("input", { name: "all", type: "checkbox", onchange: () => recount() });
   const operation = h("select", { name: "operation" });
   const amount = h("input", { name: "amount", type: "number", step: "any", required: true });
+  const endAmount = h("input", { name: "endAmount", type: "number", step: "any" });
   const reason = h("input", {
     name: "reason",
     required: true,
@@ -283,7 +284,7 @@ export function periodForm(selection, context, onClose) {
     const inputs =
       value === "flag"
         ? [field("Flag as", grade), h("label", { className: "check" }, everything, "All variables")]
-        : [field("Adjustment", operation), field("Amount", amount)];
+        : [field("Adjustment", operation), field("Amount", amount), field("Drifts to (optional)", endAmount)];
     rule.replaceChildren(
       ...inputs,
       field("Reason", reason),
@@ -314,10 +315,11 @@ export function periodForm(selection, context, onClose) {
     const of = target();
     if (action === "flag") return { flag: { variable: formatTarget(of), grade: grade.value } };
     const { level, sensor } = of.gauge ? (affected()[0] ?? of.gauge) : of;
+    const start = { [operation.value]: amount.value };
     return {
       adjust: {
         variable: formatTarget({ ...of, level, sensor }),
-        [operation.value]: amount.value,
+        ...(endAmount.value ? { drift: { ...start, end: endAmount.value } } : start),
         unit: operation.value === "offset" ? of.unit : "",
       },
     };

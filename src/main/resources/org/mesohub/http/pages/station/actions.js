@@ -2,6 +2,7 @@
 
 import { consoleDialog } from "./console.js";
 import { periodOf } from "../common/edits.js";
+import { estimateDialog } from "./estimate.js";
 import { periodDialog } from "../plot/period-dialog.js";
 import { may } from "../common/session.js";
 import { present } from "./fields.js";
@@ -39,6 +40,12 @@ const ACTIONS = [
   },
   { label: "Flag", open: (key, context) => periodDialog("flag", context), when: ({ hasRows }) => hasRows },
   { label: "Calibrate", open: (key, context) => periodDialog("adjust", context), when: ({ hasRows }) => hasRows },
+  {
+    label: "Estimate",
+    open: estimateDialog,
+    done: "The estimate is in the history below.",
+    when: ({ hasRows }) => hasRows,
+  },
   { label: "Sensors", open: sensorsDialog, when: ({ hasRows }) => hasRows },
   { label: "Note", open: forms.noteDialog, done: "The note is in the history below." },
   { label: "Edit", open: forms.correctionDialog, done: "The correction is recorded." },

@@ -135,17 +135,23 @@ function events({ periods = [], notes = [] }, { stations: [station], zone, edits
 }
 
 /** @type {(edit: Edit) => string} */
-export function summary({ flag, adjust, describe, sensor, note: text, maintenance, dismissal, rename, station }) {
+export function summary({ flag, adjust, estimate, describe, sensor, note: text, maintenance, dismissal, rename, station }) {
   if (flag) return `${variableLabel(flag.variable)} flagged ${flag.grade.toLowerCase()}`;
   if (adjust) {
-    const { offset, gain, rotate } = adjust;
+    const { offset, gain, rotate } = adjust.drift ?? adjust;
+    const amounts = [offset ?? gain ?? rotate, adjust.drift?.end]
+      .filter(Boolean)
+      .map((amount) => `${offset && Number(amount) > 0 ? "+" : ""}${amount}`.replace("-", "−"))
+      .join(" drifting to ");
     const how = offset
-      ? `by ${Number(offset) > 0 ? "+" : ""}${offset} ${unit(adjust.unit ?? "")}`
+      ? `${amounts} ${unit(adjust.unit ?? "")}`
       : gain
-        ? `by a gain of ${gain}`
-        : `by a rotation of ${rotate}°`;
-    return `${variableLabel(adjust.variable)} adjusted ${how.replace("-", "−")}`;
+        ? `a gain of ${amounts}`
+        : `a rotation of ${amounts}°`;
+    return `${variableLabel(adjust.variable)} adjusted by ${how}`;
   }
+  if (estimate)
+    return `${variableLabel(estimate.variable)} estimated as ${estimate.value.replace("-", "−")} ${unit(estimate.unit ?? "")}`;
   if (describe)
     return fieldFacts(describe)
       .map(([name, value]) => `${name}: ${value || "cleared"}`)
@@ -243,11 +249,14 @@ function endDialog(rule, { stations: [{ key }], zone, reload }) {
   });
 }
 
+/** @type {(edit: Edit) => boolean} */
+const isRuleEdit = ({ flag, adjust, estimate }) => Boolean(flag ?? adjust ?? estimate);
+
 /** @type {(edit: Edit, context: Context) => HTMLElement} */
 function editItem(edit, context) {
   const { edits, zone, reload } = context;
   const mayChange = !edit.withdrawnBy && may("curate", edit.network);
-  const isRule = Boolean(edit.flag ?? edit.adjust);
+  const isRule = isRuleEdit(edit);
   const undone = edits?.find(({ id }) => id === edit.withdrawnBy);
   return h(
     "li",
@@ -258,7 +267,7 @@ function editItem(edit, context) {
       h(edit.withdrawnBy ? "s" : "strong", {}, summary(edit)),
       !edit.note &&
         (isRule || Number.isFinite(edit.from) || Number.isFinite(edit.to)) &&
-        h("p", {}, periodText(edit, zone)),
+        h("p", {}, edit.estimate ? localTime(edit.from, zone) : periodText(edit, zone)),
       h("p", { className: "fine" }, `Entered ${origin(edit, zone)}`),
       edit.withdrawnBy && h("p", { className: "fine" }, `Withdrawn ${undone ? origin(undone, zone) : ""}`),
     ),
@@ -282,7 +291,7 @@ export function historyLists(history, context) {
   } = context;
   const ids = [station.id, ...(station.formerIds ?? [])];
   const own = context.edits?.filter((edit) => edit.network === station.network && ids.includes(edit.station)).reverse();
-  const rules = own?.filter((edit) => edit.flag ?? edit.adjust) ?? [];
+  const rules = own?.filter(isRuleEdit) ?? [];
   const others = own?.filter((edit) => !rules.includes(edit)) ?? [];
   const timeline = events(history, context);
   const list = (/** @type {Edit[]} */ edits) =>

@@ -2,28 +2,37 @@ package org.mesohub.node.model.oracle;
 
 import java.util.List;
 
-/** A flag or an adjustment. */
-public record Rule(Kind kind, List<Variable> variables, Span span, double amount) {
-  /** The grade of a flag, or the operation of an adjustment. */
+/**
+ * A flag, an adjustment or an estimate.
+ *
+ * @param slope by how much an offset grows with each slot of its span
+ */
+public record Rule(Kind kind, List<Variable> variables, Span span, double amount, double slope) {
+  public Rule(Kind kind, List<Variable> variables, Span span, double amount) {
+    this(kind, variables, span, amount, 0);
+  }
+
+  /** The grade of a flag, the operation of an adjustment, or an estimate. */
   public enum Kind {
     BAD,
     SUSPECT,
     GOOD,
     OFFSET,
     GAIN,
-    ROTATE
+    ROTATE,
+    ESTIMATE
   }
 
   public boolean isFlag() {
     return kind == Kind.BAD || kind == Kind.SUSPECT || kind == Kind.GOOD;
   }
 
-  double apply(double value) {
+  double apply(double value, int slot) {
     return switch (kind) {
-      case OFFSET -> value + amount;
+      case OFFSET -> value + amount + slope * (slot - span.from());
       case GAIN -> value * amount;
       case ROTATE -> value + amount > 360 ? value + amount - 360 : value + amount;
-      case BAD, SUSPECT, GOOD -> value;
+      case BAD, SUSPECT, GOOD, ESTIMATE -> value;
     };
   }
 }

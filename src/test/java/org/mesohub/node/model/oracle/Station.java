@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -160,19 +161,27 @@ public final class Station {
   }
 
   boolean isBad(Key key, Variable variable) {
-    return rules(key, variable).stream()
-        .filter(Rule::isFlag)
-        .reduce((earlier, later) -> later)
-        .filter(flag -> flag.kind() == Rule.Kind.BAD)
-        .isPresent();
+    return estimate(key, variable).isEmpty()
+        && rules(key, variable).stream()
+            .filter(Rule::isFlag)
+            .reduce((earlier, later) -> later)
+            .filter(flag -> flag.kind() == Rule.Kind.BAD)
+            .isPresent();
   }
 
   double adjusted(Key key, Variable variable, double value) {
     double result = value;
     for (Rule rule : rules(key, variable)) {
-      result = rule.apply(result);
+      result = rule.apply(result, key.slot());
     }
-    return result;
+    return estimate(key, variable).orElse(result);
+  }
+
+  private Optional<Double> estimate(Key key, Variable variable) {
+    return rules(key, variable).stream()
+        .filter(rule -> rule.kind() == Rule.Kind.ESTIMATE)
+        .map(Rule::amount)
+        .reduce((earlier, later) -> later);
   }
 
   private List<Rule> rules(Key key, Variable variable) {
