@@ -405,6 +405,20 @@ class StoredFormatsIT {
     }
   }
 
+  /** The fixture has 5, 9 and 45 °C on a day with a drift from 0 to -2 K, and no rain. */
+  @Test
+  void restored_drifts_and_estimates_keep_their_meaning() throws IOException {
+    unpack("d7ee9b2a");
+    try (var node = new NodeFixture(folder.resolve("empty"))) {
+      RecoveryRig.run(node, "restore", folder.resolve("estimates").toString()).succeeded();
+      node.restart();
+      assertThat(RecoveryRig.run(node, "get", "--var=air_temperature", "-f", "csv").out())
+          .contains("06:00:00Z,4.5,", "12:00:00Z,8.0,", "18:00:00Z,6,air_temperature[Cel]:estimated");
+      assertThat(RecoveryRig.run(node, "stats", "--var=precipitation", "--stat=sum", "-f", "csv").out())
+          .contains("2024-02-02,precipitation,mm,12.0,", " estimated,");
+    }
+  }
+
   /** The fixtures have 3, 22 and 5 mm in three hours, and a flag that reaches into the third. */
   @ParameterizedTest
   @CsvSource({"b49ba0b8, 3.0", "2c28c77e, 8.0"})

@@ -153,6 +153,7 @@ final class Archive implements AutoCloseable {
             "flag -v all --as bad" + period(),
             "flag -v precipitation --as bad" + days,
             "adjust -v precipitation --gain 1.1 --from " + START.plusDays(random.nextInt(DAYS)),
+            "adjust -v precipitation --gain 1 --gain-end 1.5 --from %s --to %s".formatted(START.plusDays(9), START.plusDays(100)),
             "flag -v all --as good" + period())) {
       String before = get(plain, QUESTIONS.get(0)).text();
       run(rule + " --reason test -s " + all);
@@ -162,8 +163,16 @@ final class Archive implements AutoCloseable {
       compare(QUESTIONS.get(0));
       compareRuled(stations);
     }
+    for (String station : stations) {
+      run("estimate -v precipitation --value 321mm --reason test --at " + day + " -s " + station);
+    }
+    String estimated =
+        "/erddap/tabledap/observations.csv?station,time&lwe_thickness_of_precipitation_amount_1d%3E300";
+    assertThat(get(plain, estimated).text().lines().skip(2)).hasSize(stations.size());
     put(STATIONS, INCREMENTS, 30 + random.nextInt(40), 1);
     compareRuled(stations);
+    compare(estimated);
+    assertThat(get(stored, TOTALS + "&every=month&station=n0/S0").text()).containsOnlyOnce("estimated");
     QUESTIONS.forEach(this::compare);
   }
 

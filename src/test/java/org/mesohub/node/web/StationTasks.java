@@ -20,6 +20,17 @@ record StationTasks(ManagedNode node) {
           .sees("29.6")
           .in("2022-12-31 14:00", "29.3")
           .sees("adjusted");
+
+      user.manage("Estimate").choose("Variable", "Temperature (°C)").fill("Date", "2022-12-31");
+      user.fill("Time (optional)", "15:00").fill("Value", "28.4").fill("Reason", "Neighbour");
+      user.look("estimate").press("Save").sees("estimated as 28.4 °C");
+      user.in("2022-12-31 15:00", "28.4").sees("estimated");
+
+      user.manage("Calibrate").choose("Variable", "Temperature").fill("From", "2022-12-31T12:00");
+      user.fill("To, included", "2022-12-31T14:00").fill("Amount", "0");
+      user.fill("Drifts to (optional)", "-2").fill("Reason", "Ageing").sees("values");
+      user.press("Save adjustment").press("Save anyway").sees("by 0 drifting to −2 °C");
+      user.in("2022-12-31 13:00").sees("28.6");
     }
   }
 
