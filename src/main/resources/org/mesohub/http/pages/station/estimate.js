@@ -36,7 +36,12 @@ export async function estimateDialog(key, context) {
         options: measurands.map((one, i) => [String(i), `${one.label} (${unit(one.unit)})`]),
       },
       dateField("Date", zone),
-      { name: "time", label: "Time (optional)", type: "time", hint: "Without one, the value is that of the whole day." },
+      {
+        name: "time",
+        label: "Time (optional)",
+        type: "time",
+        hint: "Without one, the value is that of the whole day.",
+      },
       { name: "value", label: "Value", type: "number", required: true, properties: { step: "any" } },
       { name: "reason", label: "Reason", required: true },
       PUBLIC,

@@ -135,7 +135,18 @@ function events({ periods = [], notes = [] }, { stations: [station], zone, edits
 }
 
 /** @type {(edit: Edit) => string} */
-export function summary({ flag, adjust, estimate, describe, sensor, note: text, maintenance, dismissal, rename, station }) {
+export function summary({
+  flag,
+  adjust,
+  estimate,
+  describe,
+  sensor,
+  note: text,
+  maintenance,
+  dismissal,
+  rename,
+  station,
+}) {
   if (flag) return `${variableLabel(flag.variable)} flagged ${flag.grade.toLowerCase()}`;
   if (adjust) {
     const { offset, gain, rotate } = adjust.drift ?? adjust;
