@@ -127,20 +127,19 @@ public record StationApi(NodeApi node) {
     return EditPlan.commit(
         ReadContext.of(view, Notices.acceptingFailures()),
         view.edits(),
-        (cells, licence) -> putCells(view, principal, cells, licence),
+        cells -> putCells(view, principal, cells),
         new StationEdits.Request(edits, request.getDryRun(), principal.name(), any -> true),
         request.getOneSite());
   }
 
   /** The right to curate suffices, because the cells are missing and replace none. */
   private static Future<?> putCells(
-      NodeApi view, Principal principal, List<ObservationBatch> cells, String licence) {
+      NodeApi view, Principal principal, List<ObservationBatch> cells) {
     PutSession put =
         view.put(
             PutOptions.builder(principal.name())
                 .caller(principal.caller().name())
                 .source(Change.Estimate.SOURCE)
-                .licence(licence)
                 .build());
     Future<Void> sent = Future.succeededFuture();
     for (ObservationBatch batch : cells) {

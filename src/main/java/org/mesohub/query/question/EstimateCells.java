@@ -54,7 +54,7 @@ import org.mesohub.storage.scan.Selection;
 public final class EstimateCells {
   /** Puts missing cells for the caller. */
   public interface Writer {
-    Future<?> put(List<ObservationBatch> cells, String licence);
+    Future<?> put(List<ObservationBatch> cells);
   }
 
   private static final long SECOND = 1_000_000;
@@ -88,9 +88,6 @@ public final class EstimateCells {
   private final ReadContext context;
   private final Map<Named, Future<List<Column>>> columns = new HashMap<>();
   private final List<ObservationBatch> absent = new ArrayList<>();
-
-  /** That of the rows beside the cells, so that the cells add no licence to a result. */
-  private volatile String licence = "";
 
   EstimateCells(ReadContext context) {
     this.context = context;
@@ -141,7 +138,7 @@ public final class EstimateCells {
 
   /** Puts the cells that the resolved estimates lack. */
   Future<?> put(Writer writer) {
-    return writer.put(absent, licence);
+    return writer.put(absent);
   }
 
   private Edit at(Cell cell, Edit edit) {
@@ -322,19 +319,9 @@ public final class EstimateCells {
         .compose(result ->
             ResultDrain.into(
                 result,
-                batch -> {
-                  noteLicence(batch);
-                  forEachCell(
-                      batch.rows(), named.target, cell -> found.merge(cell.column, cell, nearer));
-                }))
+                batch -> forEachCell(
+                      batch.rows(), named.target, cell -> found.merge(cell.column, cell, nearer))))
         .map(done -> List.copyOf(found.values()));
-  }
-
-  private void noteLicence(AnswerBatch batch) {
-    RowSources sources = batch.sources();
-    if (sources != null && batch.rows().rows() > 0) {
-      sources.of(0).forEach(source -> licence = source.licence());
-    }
   }
 
   private static void forEachCell(ObservationBatch rows, Target target, Consumer<Cell> action) {

@@ -1,5 +1,6 @@
 package org.mesohub.storage.scan;
 
+import org.mesohub.observation.station.Change;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
@@ -40,6 +41,11 @@ public final class AnswerSources {
       return new Source(origin.cluster(), origin.source(), origin.licence());
     }
 
+    /** The empty cells that are put for estimates are no data, and so are not attributed. */
+    public boolean isCredited() {
+      return !source.equals(Change.Estimate.SOURCE);
+    }
+
     @Override
     public int compareTo(Source other) {
       return ORDER.compare(this, other);
@@ -74,7 +80,7 @@ public final class AnswerSources {
 
   /** Notes where rows come from. */
   public void add(Collection<Origin> origins) {
-    noteSources(origins.stream().map(Source::of).toList());
+    noteSources(origins.stream().map(Source::of).filter(Source::isCredited).toList());
   }
 
   /** Credits all rows of a batch, by their sources or else by their origins. */
@@ -147,6 +153,9 @@ public final class AnswerSources {
   /** Credits one row of a network. */
   public synchronized void add(String network, List<Source> sources) {
     for (Source source : sources) {
+      if (!source.isCredited()) {
+        continue;
+      }
       if (!more || seen.size() < TOLD_MAX) {
         more |= !addBounded(source, seen, TOLD_MAX);
       }

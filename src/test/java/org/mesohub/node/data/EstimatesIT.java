@@ -215,7 +215,7 @@ class EstimatesIT {
         .contains("2024-06-02,12.0");
     assertThat(cli.ok("report --month=2024-06 -f table -s " + station))
         .contains("12.0E", "E: estimated", "Some values are estimated.")
-        .doesNotContain("10.0E");
+        .doesNotContain("10.0E", "(estimates)");
     assertThat(
             node.page(
                 "/v2/stations/precip?start=202406010000&end=202406040000&pmode=totals&stid="

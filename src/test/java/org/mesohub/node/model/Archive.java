@@ -171,7 +171,7 @@ final class Archive implements AutoCloseable {
     assertThat(get(plain, estimated).text().lines().skip(2)).hasSize(stations.size());
     put(STATIONS, INCREMENTS, 30 + random.nextInt(40), 1);
     compareRuled(stations);
-    compare(estimated);
+    assertThat(get(stored, estimated).text()).isEqualTo(get(plain, estimated).text());
     assertThat(get(stored, TOTALS + "&every=month&station=n0/S0").text()).containsOnlyOnce("estimated");
     QUESTIONS.forEach(this::compare);
   }

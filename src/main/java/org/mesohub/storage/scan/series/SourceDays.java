@@ -53,6 +53,9 @@ final class SourceDays {
         }
       }
       for (Source source : sources.of(first)) {
+        if (!source.isCredited()) {
+          continue;
+        }
         Days days =
             bySource.computeIfAbsent(source, absent -> new Days(new DaySet(), new DaySet()));
         days.credited.add(times[first]);
