@@ -84,13 +84,13 @@ public final class AdjustCommand extends RuleCommand {
 
   @Override
   Change.Rule rule(String variable, TimeRange period) {
-    Change.Adjust start = constant(variable);
-    if (offsetEnd == null && gainEnd == null) {
-      return start;
-    }
     if ((offsetEnd != null && offset == null) || (gainEnd != null && gain == null)) {
       throw CliException.usage(
           "a drift also needs its amount at --from; give --offset with --offset-end, or --gain with --gain-end");
+    }
+    Change.Adjust start = constant(variable);
+    if (offsetEnd == null && gainEnd == null) {
+      return start;
     }
     if (!EditText.hasStart(period) || !EditText.hasEnd(period)) {
       throw CliException.usage("a drift needs a start and an end; give --from and --to");

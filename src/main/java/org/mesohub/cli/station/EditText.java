@@ -1,5 +1,6 @@
 package org.mesohub.cli.station;
 
+import org.mesohub.observation.rules.Target;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -73,7 +74,7 @@ record EditText(ZoneId zone, boolean labelled) {
     return lead
         + what(change, period)
         + ", "
-        + (change instanceof Change.Estimate ? "at " + time(period.fromMicros()) : period(period))
+        + (change instanceof Change.Estimate one ? Target.of(one).beforeTime() + time(period.fromMicros()) : period(period))
         + (edit.isPublic() ? ", with a public reason" : "");
   }
 

@@ -1,5 +1,6 @@
 package org.mesohub.observation.rules;
 
+import org.mesohub.observation.Wording;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
@@ -127,6 +128,11 @@ public record Target(
   /** Exactly the level, sensor and interval of a column, in any unit. */
   public static Target exactly(Column column) {
     return new Target(column.variable(), column.level(), column.sensor(), column.intervalSeconds());
+  }
+
+  /** What precedes the time of a row in a sentence on its value: {@code for the 1 h up to}. */
+  public String beforeTime() {
+    return intervalSeconds > 0 ? "for the " + Wording.interval(intervalSeconds) + " up to " : "at ";
   }
 
   /** Whether it names one variable, with its level, sensor and interval. */

@@ -15,7 +15,8 @@ import org.mesohub.storage.scan.result.ResultBatches;
 
 /**
  * The rule for a latest row in which {@link Quality#REMOVE} has left none of the returned
- * measurements: the station's latest matching row that has one takes its place, if there is any.
+ * measurements: the station's latest matching row that has one takes its place, if there is any. It
+ * also holds for a row without them that was put only for an estimate.
  */
 public final class EmptiedRows {
   private static final Target MEASURED = new Target(Target.ALL, null, Target.ANY, Target.ANY);
@@ -34,6 +35,14 @@ public final class EmptiedRows {
     latest.removed().rows(EmptiedRows::isMeasured).stream()
         .filter(row -> !hasMeasurement(rows, row))
         .forEach(row -> emptied.put(rows.stationAt(row), rows.timeMicros()[row]));
+    RowSources sources = latest.sources();
+    for (int row = 0; sources != null && row < rows.rows(); row++) {
+      // A row that was put only for an estimate is no report.
+      List<AnswerSources.Source> own = sources.of(row);
+      if (own.size() == 1 && !own.get(0).isCredited() && !hasMeasurement(rows, row)) {
+        emptied.put(rows.stationAt(row), rows.timeMicros()[row]);
+      }
+    }
     return emptied;
   }
 

@@ -373,7 +373,7 @@ final class ReportText {
     TimeRange period = edit.period();
     String times =
         rule instanceof Change.Estimate
-            ? "at " + time(period.fromMicros())
+            ? Target.of(rule).beforeTime() + time(period.fromMicros())
             : joined(
                 " ",
                 period.fromMicros() > TimeRange.TIME_MIN_MICROS

@@ -1,5 +1,6 @@
 package org.mesohub.node.data;
 
+import java.time.temporal.ChronoUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -150,6 +151,13 @@ class EstimatesIT {
     flagSecondDay(station, "precipitation");
     cli.ok("adjust -s %s -v precipitation --gain=2 --reason=test".formatted(station));
     assertThat(rain(station)).containsExactly("48.0", "24.0E", "48.0");
+    String months = "stats -f csv -v precipitation --stat=sum --every=month --from=2024-06 -s " + station;
+    assertThat(cli.ok(months + " --zone=Asia/Dubai").lines().skip(1))
+        .singleElement()
+        .asString()
+        .containsPattern(",mm,12[02]\\.0,");
+    String totals = "/v2/stations/precip?start=202406020000&end=202406030000&pmode=intervals&interval=day&stid=";
+    assertThat(node.page(totals + station)).containsPattern("\"total\":24(\\.0)?,");
   }
 
   @Test
@@ -190,6 +198,35 @@ class EstimatesIT {
     estimate("HIGH", "tmax", "2024-06-02", "25Cel");
     assertThat(days("HIGH", "air_temperature.max", "max"))
         .containsExactly("15.0E", "25.0E", "11.0");
+  }
+
+  @Test
+  void a_reported_extreme_yields_to_an_estimate_beyond_it() {
+    String high = ",air_temperature_maximum[Cel]/";
+    put("WARM", AIR + "/3600s" + high + "3600s" + high + "86400s", hour -> "10,11," + (hour % 24 == 0 ? 11 : ""));
+    estimate("WARM", "temp", "2024-06-02T15:00Z", "30Cel");
+    assertThat(days("WARM", "air_temperature.max", "max")).containsExactly("11.0", "30.0E", "11.0");
+  }
+
+  @Test
+  void an_estimate_is_no_report_of_its_station() {
+    Instant hour = Instant.now().truncatedTo(ChronoUnit.HOURS);
+    cli.ok(
+        "put - --network=live --station=DEAD",
+        IntStream.range(30, 60)
+            .mapToObj(ago -> hour.minus(Duration.ofHours(ago)) + ",10\n")
+            .collect(Collectors.joining("", "time," + AIR + "\n", "")));
+    String overview = "overview -f csv --network=live";
+    String latest = "latest -f csv -s DEAD";
+    String before = cli.ok(latest);
+    assertThat(cli.ok(overview)).contains(",silent,");
+
+    estimate("DEAD", "temp", hour.toString(), "5Cel");
+    assertThat(cli.ok(overview)).contains(",silent,");
+    String id = cli.ok("estimate --list -s DEAD -f csv").lines().toList().get(1).split(",", -1)[7];
+    cli.ok("estimate --withdraw=" + id);
+    assertThat(cli.ok(overview)).contains(",silent,");
+    assertThat(cli.ok(latest)).isEqualTo(before);
   }
 
   @ParameterizedTest

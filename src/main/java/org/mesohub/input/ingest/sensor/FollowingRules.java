@@ -88,6 +88,11 @@ final class FollowingRules {
     }
     copies.forEach(
         copy -> edits.add(edit.of(station).with(copy).repeated(edit.period().intersect(period))));
+    if (rule instanceof Change.Estimate && !copies.isEmpty()) {
+      warnings.add(
+          "estimate %s of %s (%s) follows only a stored value; if it filled a gap, enter it again"
+              .formatted(edit.id(), station, rule.effect(edit.period())));
+    }
     count += copies.isEmpty() ? 0 : 1;
   }
 

@@ -188,6 +188,14 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
 
   /** The amounts that replace those inside a longer report. */
   private List<Amount> lay(Amount over, List<Amount> inside) {
+    long start = Math.max(over.start(), lastEnd);
+    long end = next == null ? over.end() : Math.min(over.end(), next.start());
+    // A person has judged these hours wrong, so no period may fall back on them.
+    if (start < end
+        && bad.isEstimate(over)
+        && inside.stream().allMatch(one -> compare(over, one) <= 0)) {
+      return List.of(whole(over, start, end));
+    }
     Evidence evidence =
         Evidence.of(
             liesWithin(over), !inside.isEmpty() && isOfOtherHours(over), bad.explain(over, inside));
@@ -201,8 +209,6 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
         || inside.stream().anyMatch(one -> straddles(one, over, slack))) {
       return inside;
     }
-    long start = Math.max(over.start(), lastEnd);
-    long end = next == null ? over.end() : Math.min(over.end(), next.start());
     if (start >= end) {
       return inside;
     }
@@ -232,7 +238,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
     if (corrects
         && summary
         && prevails
-        && (!isShifted || Math.abs(remainder) > ROUNDING || bad.isEstimate(over))) {
+        && !(isShifted && Math.abs(remainder) <= ROUNDING)) {
       return List.of(whole(over, start, end));
     }
     List<TimeRange> gaps = gaps(start, end, inside);

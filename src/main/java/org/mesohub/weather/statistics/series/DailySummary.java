@@ -189,18 +189,21 @@ final class DailySummary {
     return day;
   }
 
-  /** Takes a value that a review has removed, before the others of its time. */
-  void addRemoved(int position, long time, double number) {
+  /**
+   * Takes a value that a review has removed or replaced, before the others of its time.
+   *
+   * @param estimate NaN for none
+   */
+  void addRemoved(int position, long time, double number, double estimate) {
     Source source = sources.get(position);
-    // The wind speed beside a gust is no value of it.
-    if (source.sign != 0 || !subject.isGust()) {
-      bad.add(source, time, number);
+    if (source.sign == 0 && subject.isGust()) {
+      return; // the wind speed beside a gust is no value of it
     }
-  }
-
-  /** Notes that the value of a source at a time is a person's estimate. */
-  void addEstimate(int position, long time) {
-    bad.addEstimate(sources.get(position), time);
+    if (Double.isNaN(estimate)) {
+      bad.add(source, time, number);
+    } else {
+      bad.addEstimate(source, time, estimate, number);
+    }
   }
 
   /**
@@ -339,7 +342,8 @@ final class DailySummary {
       }
       DayTally tally = tally(dated, source, false);
       tally.add(time, number);
-      tally.occurred = occurred;
+      // The logger's time is that of the extreme which an estimate has replaced.
+      tally.occurred = bad.isEstimate(sources.get(source), time) ? ExtremeTimes.NONE : occurred;
       tally.isOfOtherHours = !fits;
     }
 

@@ -71,11 +71,9 @@ final class SummaryDays {
         to,
         (row, column, value, estimate) -> {
           int source = input.sourceOf(column);
-          if (source >= 0 && !Double.isNaN(estimate)) {
-            summary.addEstimate(source, times[row]);
-          }
-          if (source >= 0 && !Double.isNaN(value)) {
-            summary.addRemoved(source, times[row], Units.convert(value, column.unit(), input.unit));
+          if (source >= 0) {
+            Units.Conversion unit = Units.conversion(column.unit(), input.unit);
+            summary.addRemoved(source, times[row], unit.apply(value), unit.apply(estimate));
           }
         });
     for (int source = 0; source < units.length; source++) {
