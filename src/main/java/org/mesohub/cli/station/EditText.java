@@ -1,6 +1,5 @@
 package org.mesohub.cli.station;
 
-import org.mesohub.observation.rules.Target;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -13,6 +12,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Wording;
+import org.mesohub.observation.rules.Target;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Description.Field;
 import org.mesohub.observation.station.Edit;
@@ -74,7 +74,9 @@ record EditText(ZoneId zone, boolean labelled) {
     return lead
         + what(change, period)
         + ", "
-        + (change instanceof Change.Estimate one ? Target.of(one).beforeTime() + time(period.fromMicros()) : period(period))
+        + (change instanceof Change.Estimate one
+            ? Target.of(one).beforeTime() + time(period.fromMicros())
+            : period(period))
         + (edit.isPublic() ? ", with a public reason" : "");
   }
 

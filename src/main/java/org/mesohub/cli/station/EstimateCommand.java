@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.option.SelectionOptions;
+import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.observation.Assignment;
 import org.mesohub.observation.StationKey;
@@ -119,6 +121,10 @@ public final class EstimateCommand extends RuleCommand {
           "time '%s': expected a date or a time, such as 2025-06-05".formatted(line.time()));
     }
     Change.Rule rule = estimate(variable, table == null ? "--value" : "value", line.value());
+    // The period's own message would name --from.
+    var unused =
+        TimeArgument.bound(
+            table == null ? "--at" : "time", line.time(), SelectionOptions.nowMicros());
     times.from = line.time();
     times.resolveAsLocal(console, options.connection, key);
     TimeRange period = times.period();

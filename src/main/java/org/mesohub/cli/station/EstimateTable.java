@@ -35,7 +35,13 @@ final class EstimateTable {
   private EstimateTable() {}
 
   static List<Line> read(Path file) {
-    List<CsvRecord> records = records(file);
+    List<CsvRecord> records = records(file, ',');
+    String heading = records.isEmpty() ? "" : records.get(0).getField(0);
+    char separator = heading.contains(";") ? ';' : heading.contains("\t") ? '\t' : ',';
+    return lines(file, separator == ',' ? records : records(file, separator), separator == ';');
+  }
+
+  private static List<Line> lines(Path file, List<CsvRecord> records, boolean hasDecimalCommas) {
     List<String> names =
         records.stream()
             .limit(1)
@@ -48,16 +54,20 @@ final class EstimateTable {
         || !named.containsAll(List.of("time", "value"))
         || Set.copyOf(named).size() < named.size()) {
       throw CliException.usage(
-          "%s: its first line has the columns '%.200s'; give time and value, and any of network, station, variable, unit and reason, each once and separated by commas"
+          "%s: its first line has the columns '%.200s'; give time and value, and any of network, station, variable, unit and reason, each once"
               .formatted(file, String.join(",", names)));
     }
     if (records.size() == 1) {
       throw CliException.usage(file + " has no estimates; add a line for each");
     }
-    return records.stream().skip(1).map(record -> line(file, names, record)).toList();
+    return records.stream()
+        .skip(1)
+        .map(record -> line(file, names, record, hasDecimalCommas))
+        .toList();
   }
 
-  private static Line line(Path file, List<String> names, CsvRecord record) {
+  private static Line line(
+      Path file, List<String> names, CsvRecord record, boolean hasDecimalCommas) {
     String place = "%s, line %d: ".formatted(file, record.getStartingLineNumber());
     var cells = new HashMap<String, String>();
     COLUMNS.forEach(name -> cells.put(name, ""));
@@ -74,24 +84,26 @@ final class EstimateTable {
       cells.put(i < names.size() ? names.get(i) : "", text);
     }
     UnaryOperator<String> cell = name -> cells.getOrDefault(name, "");
+    String value = hasDecimalCommas ? cell.apply("value").replace(',', '.') : cell.apply("value");
     String network = cell.apply("network");
     return new Line(
         place,
         (network.isEmpty() ? "" : network + "/") + cell.apply("station"),
         cell.apply("variable"),
         cell.apply("time"),
-        (cell.apply("value") + " " + cell.apply("unit")).strip(),
+        (value + " " + cell.apply("unit")).strip(),
         cell.apply("reason"));
   }
 
   /** Without the lines that have only separators, which spreadsheets write. */
-  private static List<CsvRecord> records(Path file) {
+  private static List<CsvRecord> records(Path file, char separator) {
     try {
       if (Files.size(file) > BYTES_MAX) {
         throw CliException.usage(file + " is larger than 4 MiB; divide it");
       }
       try (CsvReader<CsvRecord> reader =
           CsvReader.builder()
+              .fieldSeparator(separator)
               .detectBomHeader(true)
               .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
               .missingFieldStrategy(FieldMismatchStrategy.IGNORE)

@@ -1,6 +1,5 @@
 package org.mesohub.observation.rules;
 
-import org.mesohub.observation.Wording;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +18,7 @@ import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.Wording;
 import org.mesohub.observation.station.Change;
 
 /**

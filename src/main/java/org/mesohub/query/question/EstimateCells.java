@@ -40,9 +40,7 @@ import org.mesohub.observation.rules.Target;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.query.context.ReadContext;
-import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.Query;
-import org.mesohub.storage.scan.RowSources;
 import org.mesohub.storage.scan.RuleMode;
 import org.mesohub.storage.scan.RuleNames;
 import org.mesohub.storage.scan.Selection;
@@ -319,8 +317,11 @@ public final class EstimateCells {
         .compose(result ->
             ResultDrain.into(
                 result,
-                batch -> forEachCell(
-                      batch.rows(), named.target, cell -> found.merge(cell.column, cell, nearer))))
+                batch ->
+                    forEachCell(
+                        batch.rows(),
+                        named.target,
+                        cell -> found.merge(cell.column, cell, nearer))))
         .map(done -> List.copyOf(found.values()));
   }
 

@@ -1,6 +1,5 @@
 package org.mesohub.storage.scan;
 
-import org.mesohub.observation.station.Change;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
@@ -13,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.station.Change;
 import org.mesohub.storage.segment.Origin;
 
 /** Collects the sources of the rows of a query result, for attribution. Thread-safe. */

@@ -1,12 +1,12 @@
 package org.mesohub.weather.overview;
 
-import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -28,7 +28,9 @@ public record UsableRows(
   public static UsableRows of(ObservationBatch result) {
     ObservationBatch marked = withoutEstimates(result);
     BitSet reports = Housekeeping.reports(marked);
-    NavigableMap<Integer, Map<Column, ValueMark>> marks = marks(marked, Quality.FAILED_CHECKS, mark -> mark.isFailed() || mark.has(ValueMark.SUSPECT));
+    NavigableMap<Integer, Map<Column, ValueMark>> marks =
+        marks(
+            marked, Quality.FAILED_CHECKS, mark -> mark.isFailed() || mark.has(ValueMark.SUSPECT));
     var failed = new HashMap<Column, BitSet>();
     marks.forEach((row, some) ->
         some.forEach((column, mark) -> {
@@ -81,7 +83,8 @@ public record UsableRows(
     return marks;
   }
 
-  private static Map<Column, ValueMark> parse(String cell, ObservationBatch batch, Predicate<ValueMark> wanted) {
+  private static Map<Column, ValueMark> parse(
+      String cell, ObservationBatch batch, Predicate<ValueMark> wanted) {
     var marks = new HashMap<Column, ValueMark>();
     for (ValueMark mark : ValueMark.parse(cell).stream().filter(wanted).toList()) {
       batch.columns().stream()

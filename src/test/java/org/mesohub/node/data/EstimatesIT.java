@@ -1,6 +1,5 @@
 package org.mesohub.node.data;
 
-import java.time.temporal.ChronoUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -10,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -151,12 +151,14 @@ class EstimatesIT {
     flagSecondDay(station, "precipitation");
     cli.ok("adjust -s %s -v precipitation --gain=2 --reason=test".formatted(station));
     assertThat(rain(station)).containsExactly("48.0", "24.0E", "48.0");
-    String months = "stats -f csv -v precipitation --stat=sum --every=month --from=2024-06 -s " + station;
+    String months =
+        "stats -f csv -v precipitation --stat=sum --every=month --from=2024-06 -s " + station;
     assertThat(cli.ok(months + " --zone=Asia/Dubai").lines().skip(1))
         .singleElement()
         .asString()
         .containsPattern(",mm,12[02]\\.0,");
-    String totals = "/v2/stations/precip?start=202406020000&end=202406030000&pmode=intervals&interval=day&stid=";
+    String totals =
+        "/v2/stations/precip?start=202406020000&end=202406030000&pmode=intervals&interval=day&stid=";
     assertThat(node.page(totals + station)).containsPattern("\"total\":24(\\.0)?,");
   }
 
@@ -174,7 +176,10 @@ class EstimatesIT {
     put(
         station,
         HOURLY + "," + DAILY,
-        hour -> (hour == 36 ? noon : 2 - hour % 2 * 2) + "," + (hour == 48 ? total : hour % 24 == 0 ? 24 : ""));
+        hour ->
+            (hour == 36 ? noon : 2 - hour % 2 * 2)
+                + ","
+                + (hour == 48 ? total : hour % 24 == 0 ? 24 : ""));
     estimate(station, "precipitation", "2024-06-02T12:00Z", estimate + "mm");
     assertThat(rain(station)).containsExactly("24.0", expected, "24.0");
   }
@@ -203,7 +208,10 @@ class EstimatesIT {
   @Test
   void a_reported_extreme_yields_to_an_estimate_beyond_it() {
     String high = ",air_temperature_maximum[Cel]/";
-    put("WARM", AIR + "/3600s" + high + "3600s" + high + "86400s", hour -> "10,11," + (hour % 24 == 0 ? 11 : ""));
+    put(
+        "WARM",
+        AIR + "/3600s" + high + "3600s" + high + "86400s",
+        hour -> "10,11," + (hour % 24 == 0 ? 11 : ""));
     estimate("WARM", "temp", "2024-06-02T15:00Z", "30Cel");
     assertThat(days("WARM", "air_temperature.max", "max")).containsExactly("11.0", "30.0E", "11.0");
   }
@@ -299,8 +307,11 @@ class EstimatesIT {
     assertThat(rain("TABLE")).containsExactly("0.0", "3.0E", "NaN");
     assertThat(days("TABLE", "air_temperature.max", "max").get(1)).isEqualTo("21.0E");
     assertThat(cli.ok("estimate --list -s TABLE -f csv").lines()).hasSize(3);
+    Files.writeString(file, "time;variable;value\n2024-06-02;rain;3,5 mm\n");
     cli.ok(command);
-    assertThat(cli.ok("estimate --list -s TABLE -f csv").lines()).hasSize(3);
+    assertThat(rain("TABLE").get(1)).isEqualTo("3.5E");
+    cli.ok(command);
+    assertThat(cli.ok("estimate --list -s TABLE -f csv").lines()).hasSize(4);
   }
 
   @ParameterizedTest

@@ -413,8 +413,11 @@ class StoredFormatsIT {
       RecoveryRig.run(node, "restore", folder.resolve("estimates").toString()).succeeded();
       node.restart();
       assertThat(RecoveryRig.run(node, "get", "--var=air_temperature", "-f", "csv").out())
-          .contains("06:00:00Z,4.5,", "12:00:00Z,8.0,", "18:00:00Z,6,air_temperature[Cel]:estimated");
-      assertThat(RecoveryRig.run(node, "stats", "--var=precipitation", "--stat=sum", "-f", "csv").out())
+          .contains(
+              "06:00:00Z,4.5,", "12:00:00Z,8.0,", "18:00:00Z,6,air_temperature[Cel]:estimated");
+      assertThat(
+              RecoveryRig.run(node, "stats", "--var=precipitation", "--stat=sum", "-f", "csv")
+                  .out())
           .contains("2024-02-02,precipitation,mm,12.0,", " estimated,");
     }
   }

@@ -153,7 +153,8 @@ final class Archive implements AutoCloseable {
             "flag -v all --as bad" + period(),
             "flag -v precipitation --as bad" + days,
             "adjust -v precipitation --gain 1.1 --from " + START.plusDays(random.nextInt(DAYS)),
-            "adjust -v precipitation --gain 1 --gain-end 1.5 --from %s --to %s".formatted(START.plusDays(9), START.plusDays(100)),
+            "adjust -v precipitation --gain 1 --gain-end 1.5 --from %s --to %s"
+                .formatted(START.plusDays(9), START.plusDays(100)),
             "flag -v all --as good" + period())) {
       String before = get(plain, QUESTIONS.get(0)).text();
       run(rule + " --reason test -s " + all);
@@ -172,7 +173,8 @@ final class Archive implements AutoCloseable {
     put(STATIONS, INCREMENTS, 30 + random.nextInt(40), 1);
     compareRuled(stations);
     assertThat(get(stored, estimated).text()).isEqualTo(get(plain, estimated).text());
-    assertThat(get(stored, TOTALS + "&every=month&station=n0/S0").text()).containsOnlyOnce("estimated");
+    assertThat(get(stored, TOTALS + "&every=month&station=n0/S0").text())
+        .containsOnlyOnce("estimated");
     QUESTIONS.forEach(this::compare);
   }
 

@@ -235,10 +235,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
     double remainder = over.measured() - known;
     // A day in another time, such as standard time, replaces its hours only to correct them.
     boolean isShifted = !Evidence.liesWithin(over.start(), over.end(), dayOf(over));
-    if (corrects
-        && summary
-        && prevails
-        && !(isShifted && Math.abs(remainder) <= ROUNDING)) {
+    if (corrects && summary && prevails && !(isShifted && Math.abs(remainder) <= ROUNDING)) {
       return List.of(whole(over, start, end));
     }
     List<TimeRange> gaps = gaps(start, end, inside);

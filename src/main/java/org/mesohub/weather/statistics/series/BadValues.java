@@ -6,7 +6,8 @@ import org.mesohub.weather.statistics.days.Evidence;
 import org.mesohub.weather.statistics.time.Micros;
 
 /**
- * The recent values of a sensor that a review has removed or replaced. A reported extreme may be one of them.
+ * The recent values of a sensor that a review has removed or replaced. A reported extreme may be
+ * one of them.
  */
 final class BadValues {
   private static final int VALUE_BYTES = 48;
@@ -47,7 +48,8 @@ final class BadValues {
   boolean isEstimate(DailySummary.Source source, long end) {
     return !estimates.isEmpty()
         && estimates.stream()
-            .anyMatch(one -> one.source.equals(source) && Math.abs(one.time - end) <= source.interval() / 2);
+            .anyMatch(one ->
+                one.source.equals(source) && Math.abs(one.time - end) <= source.interval() / 2);
   }
 
   void add(DailySummary.Source source, long time, double number) {
@@ -93,7 +95,10 @@ final class BadValues {
       // A mean hides the size of a short spike, but its time gives it away. An estimate says
       // nothing of a spike.
       boolean hidesSpike =
-          !bad.isReplaced && finer.sign() == 0 && occurred >= bad.time - finer.interval() && occurred <= bad.time;
+          !bad.isReplaced
+              && finer.sign() == 0
+              && occurred >= bad.time - finer.interval()
+              && occurred <= bad.time;
       if (Evidence.explains(
           least,
           sign * (hidesSpike ? number : bad.number),
