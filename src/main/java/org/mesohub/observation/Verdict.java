@@ -89,9 +89,6 @@ public enum Verdict {
           ? FAILED
           : UNKNOWN;
     }
-    if (isEstimate(flag)) {
-      return PASSED;
-    }
     if (flag.length() == 1) {
       return MADIS_FAILED.contains(flag) ? FAILED : MADIS_PASSED.contains(flag) ? PASSED : UNKNOWN;
     }

@@ -1,5 +1,8 @@
 package org.mesohub.cli.station;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -90,15 +93,23 @@ abstract class PeriodOptions {
   /** The zone of the last {@link #resolve}; null while {@link #zone} names none of a station. */
   private @Nullable ZoneId resolved;
 
+  /** The stations that were looked up, since a table of edits names the same ones many times. */
+  private final Map<StationKey, KnownStation> known = new HashMap<>();
+
+  private final Map<StationKey, KnownStation.Found> found = new HashMap<>();
+
   /** Looks up a zone that depends on the station, for the methods below. */
   void resolve(Console console, ConnectionOptions connection, StationKey key) {
     if (!ZoneOption.needsStations(zone)) {
       return;
     }
-    try (NodeClient client = connection.connect(console)) {
-      TimeRange about = firstBound();
-      resolved = KnownStation.one(client, key).zoneOf(zone, about);
+    TimeRange about = firstBound();
+    if (!known.containsKey(key)) {
+      try (NodeClient client = connection.connect(console)) {
+        known.put(key, KnownStation.one(client, key));
+      }
     }
+    resolved = Objects.requireNonNull(known.get(key)).zoneOf(zone, about);
   }
 
   /** As {@link #resolve}, but without {@code --zone} a time that has no offset is the station's. */
@@ -108,8 +119,12 @@ abstract class PeriodOptions {
       return;
     }
     TimeRange about = firstBound();
+    resolved = ownZone(found.computeIfAbsent(key, absent -> find(console, connection, key)), key, about);
+  }
+
+  private static KnownStation.Found find(Console console, ConnectionOptions connection, StationKey key) {
     try (NodeClient client = connection.connect(console)) {
-      resolved = ownZone(client, key, about);
+      return KnownStation.find(client, List.of(key), Scope.SCOPE_AUTO);
     } catch (CallException e) {
       throw e.status().equals("PERMISSION_DENIED")
           ? CliException.refused(unknownZone(key, e.getMessage()))
@@ -130,8 +145,7 @@ abstract class PeriodOptions {
   }
 
   /** UTC for an unknown station, whose edit the node refuses. */
-  private static ZoneId ownZone(NodeClient client, StationKey key, TimeRange about) {
-    KnownStation.Found found = KnownStation.find(client, List.of(key), Scope.SCOPE_AUTO);
+  private static ZoneId ownZone(KnownStation.Found found, StationKey key, TimeRange about) {
     List<ZoneId> zones =
         found.stations().stream()
             .map(one -> one.zoneOf(StationZones.OWN, about))

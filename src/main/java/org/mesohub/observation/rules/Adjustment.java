@@ -44,24 +44,40 @@ final class Adjustment {
   /** Whether it is an offset of wind speeds, which leaves calms and gives no negative speed. */
   private final boolean keepsCalms;
 
-  /**
-   * Throws {@link IllegalArgumentException} if the column's unit is of another quantity.
-   *
-   * @param amount that of the rule, or one on the way of its drift
-   */
-  Adjustment(Change.Adjust rule, BigDecimal amount, Column column) {
-    String unit = column.unit();
+  private final Change.Adjust rule;
+  private final String unit;
+
+  /** The value that a gain leaves as it is. */
+  private final BigDecimal zero;
+
+  /** Throws {@link IllegalArgumentException} if the column's unit is of another quantity. */
+  Adjustment(Change.Adjust rule, Column column) {
+    this(
+        rule,
+        rule.amount(),
+        column.unit(),
+        zero(rule, column),
+        Trace.of(column),
+        PhysicalLimits.of(column),
+        rule.operation() == Operation.OFFSET && ANEMOMETER.covers(column));
+  }
+
+  private Adjustment(
+      Change.Adjust rule,
+      BigDecimal amount,
+      String unit,
+      BigDecimal zero,
+      @Nullable Trace trace,
+      @Nullable PhysicalLimits limits,
+      boolean keepsCalms) {
+    this.rule = rule;
+    this.unit = unit;
+    this.zero = zero;
     this.rotates = rule.operation() == Operation.ROTATE;
-    this.trace = Trace.of(column);
-    this.limits = PhysicalLimits.of(column);
-    this.keepsCalms = rule.operation() == Operation.OFFSET && ANEMOMETER.covers(column);
+    this.trace = trace;
+    this.limits = limits;
+    this.keepsCalms = keepsCalms;
     if (rule.operation() == Operation.GAIN) {
-      LoggedStatistic logged = LoggedStatistic.of(column);
-      boolean isDifference = logged != null && logged.kind() == LoggedStatistic.Kind.DEVIATION;
-      BigDecimal zero =
-          !isDifference && Units.convertible("Cel", unit)
-              ? convert(BigDecimal.ZERO, "Cel", unit)
-              : BigDecimal.ZERO;
       this.gain = plain(amount);
       this.offset = plain(zero.multiply(BigDecimal.ONE.subtract(gain)));
     } else {
@@ -72,6 +88,19 @@ final class Adjustment {
     this.offsetDigits = offset.unscaledValue().longValueExact();
     this.binaryGain = gain.doubleValue();
     this.binaryOffset = offset.doubleValue();
+  }
+
+  /** The same by another amount, without looking up the column again. */
+  Adjustment by(BigDecimal amount) {
+    return new Adjustment(rule, amount, unit, zero, trace, limits, keepsCalms);
+  }
+
+  private static BigDecimal zero(Change.Adjust rule, Column column) {
+    LoggedStatistic logged = LoggedStatistic.of(column);
+    boolean isDifference = logged != null && logged.kind() == LoggedStatistic.Kind.DEVIATION;
+    return rule.operation() == Operation.GAIN && !isDifference && Units.convertible("Cel", column.unit())
+        ? convert(BigDecimal.ZERO, "Cel", column.unit())
+        : BigDecimal.ZERO;
   }
 
   private static BigDecimal plain(BigDecimal number) {

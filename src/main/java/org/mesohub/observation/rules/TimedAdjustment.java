@@ -12,8 +12,6 @@ import org.mesohub.observation.station.Drift;
  * Adjustment} of its time would. Immutable.
  */
 final class TimedAdjustment {
-  private final Change.Adjust rule;
-  private final Column column;
   private final Adjustment first;
   private final Adjustment last;
   private final Drift.@Nullable Line line;
@@ -21,10 +19,8 @@ final class TimedAdjustment {
   /** Throws {@link IllegalArgumentException} if the column's unit is of another quantity. */
   TimedAdjustment(Change.Adjust rule, Column column) {
     Drift drift = rule.drift();
-    this.rule = rule;
-    this.column = column;
-    this.first = new Adjustment(rule, rule.amount(), column);
-    this.last = drift == null ? first : new Adjustment(rule, drift.end(), column);
+    this.first = new Adjustment(rule, column);
+    this.last = drift == null ? first : first.by(drift.end());
     this.line = drift == null ? null : drift.line(rule.amount());
   }
 
@@ -48,7 +44,7 @@ final class TimedAdjustment {
       for (end = start + 1; end < to && line.digitsAt(times[end]) == digits; ) {
         end++;
       }
-      new Adjustment(rule, line.amountAt(times[start]), column).apply(cells, start, end);
+      first.by(line.amountAt(times[start])).apply(cells, start, end);
     }
   }
 }

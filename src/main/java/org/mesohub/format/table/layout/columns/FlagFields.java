@@ -188,6 +188,9 @@ public final class FlagFields {
       if (codes.containsValue(Verdict.FAILED)) {
         return Verdict.PASSED.flag(code);
       }
+      if (Verdict.isEstimate(cell)) {
+        return cell;
+      }
       Verdict verdict = Verdict.of(cell, atSynoptic);
       if (verdict == Verdict.PASSED && texts.marksMadis(cell)) {
         add(unsummed, cell);
