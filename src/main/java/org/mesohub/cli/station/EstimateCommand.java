@@ -87,7 +87,9 @@ public final class EstimateCommand extends RuleCommand {
     }
     List<EstimateTable.Line> lines =
         table == null
-            ? List.of(new EstimateTable.Line("", "", "", at, value, ""))
+            ? List.of(
+                new EstimateTable.Line(
+                    "", "", "", Objects.requireNonNull(at), Objects.requireNonNull(value), ""))
             : EstimateTable.read(table);
     var edits = new ArrayList<Edit>();
     var zones = new HashSet<ZoneId>();

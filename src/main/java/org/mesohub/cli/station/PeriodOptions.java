@@ -1,11 +1,11 @@
 package org.mesohub.cli.station;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
@@ -119,10 +119,12 @@ abstract class PeriodOptions {
       return;
     }
     TimeRange about = firstBound();
-    resolved = ownZone(found.computeIfAbsent(key, absent -> find(console, connection, key)), key, about);
+    resolved =
+        ownZone(found.computeIfAbsent(key, absent -> find(console, connection, key)), key, about);
   }
 
-  private static KnownStation.Found find(Console console, ConnectionOptions connection, StationKey key) {
+  private static KnownStation.Found find(
+      Console console, ConnectionOptions connection, StationKey key) {
     try (NodeClient client = connection.connect(console)) {
       return KnownStation.find(client, List.of(key), Scope.SCOPE_AUTO);
     } catch (CallException e) {

@@ -98,7 +98,9 @@ final class Adjustment {
   private static BigDecimal zero(Change.Adjust rule, Column column) {
     LoggedStatistic logged = LoggedStatistic.of(column);
     boolean isDifference = logged != null && logged.kind() == LoggedStatistic.Kind.DEVIATION;
-    return rule.operation() == Operation.GAIN && !isDifference && Units.convertible("Cel", column.unit())
+    return rule.operation() == Operation.GAIN
+            && !isDifference
+            && Units.convertible("Cel", column.unit())
         ? convert(BigDecimal.ZERO, "Cel", column.unit())
         : BigDecimal.ZERO;
   }
