@@ -73,7 +73,19 @@ public final class StationCalls {
 
   private static ListEditsResponse listing(NodeClient client, ListEditsRequest request) {
     var all = ListEditsResponse.newBuilder();
-    client.forEach(StationServiceGrpcClient.ListEdits, request, all::mergeFrom);
+    try {
+      client.forEach(StationServiceGrpcClient.ListEdits, request, all::mergeFrom);
+    } catch (CallException e) {
+      // A node of 0.5.0 refuses the kind, and has no estimates to list.
+      List<String> others =
+          request.getKindsList().stream().filter(kind -> !kind.equals("estimate")).toList();
+      if (!e.status().equals("INVALID_ARGUMENT")
+          || others.isEmpty()
+          || others.size() == request.getKindsCount()) {
+        throw e;
+      }
+      return listing(client, request.toBuilder().clearKinds().addAllKinds(others).build());
+    }
     return all.build();
   }
 

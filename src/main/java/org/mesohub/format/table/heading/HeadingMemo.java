@@ -11,8 +11,8 @@ import java.util.function.Function;
 public final class HeadingMemo<K, V> {
   static final int ENTRIES_MAX = 512;
 
-  /** Headings that are longer, with their unit, are not memoized. */
-  static final int CHARS_MAX = 96;
+  /** The longest name of a field. A longer heading, with its unit, is not memoized. */
+  static final int CHARS_MAX = 256;
 
   private final Map<K, V> results = new ConcurrentHashMap<>();
   private final Function<K, V> function;
