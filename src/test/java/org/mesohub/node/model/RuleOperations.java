@@ -79,7 +79,7 @@ final class RuleOperations {
             .mapToInt(Row::slot)
             .findFirst()
             .orElse(-1);
-    double value = 30.375 + step.number() % 60;
+    double value = 30.25 + step.number() % 60;
     var rule =
         new Rule(Rule.Kind.ESTIMATE, List.of(Variable.HUMIDITY), new Span(slot, slot + 1), value);
     return slot < 0
