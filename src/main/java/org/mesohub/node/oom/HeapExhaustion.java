@@ -28,8 +28,11 @@ final class HeapExhaustion {
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** A collection that is not reported within so many polls has left no heap for its report. */
-  private static final int REPORT_POLLS = 100;
+  /** A collection that is not reported within this time has left no heap for its report. */
+  private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** The polls that a report gets even if pauses use up that time. */
+  private static final int REPORT_POLLS_MIN = 10;
 
   private final GarbageCollectorMXBean collector;
 
@@ -97,7 +100,11 @@ final class HeapExhaustion {
   }
 
   private boolean awaitReport(long number) {
-    for (int poll = 0; poll < REPORT_POLLS && lastReported < number; poll++) {
+    long start = System.nanoTime();
+    for (int poll = 0;
+        lastReported < number
+            && (poll < REPORT_POLLS_MIN || System.nanoTime() - start < REPORT_NANOS);
+        poll++) {
       LockSupport.parkNanos(POLL_NANOS);
     }
     return lastReported >= number;
