@@ -23,10 +23,8 @@ enum PackageTable {
       "Verdicts on values; where they overlap, the later row applies.",
       "network station variable from:datetime to:datetime grade reason"),
   adjustments(
-      "Corrections of values, in the order in which they apply. The amount of a drift changes"
-          + " linearly to end_amount. An estimate is the value of one time, and applies last.",
-      "network station variable from:datetime to:datetime operation amount:number unit reason"
-          + " end_amount:number"),
+      "Corrections of values, in the order in which they apply.",
+      "network station variable from:datetime to:datetime operation amount:number unit reason"),
   sources(
       "The sources that the rows were put from, and the clusters that received them.",
       "cluster source licence");

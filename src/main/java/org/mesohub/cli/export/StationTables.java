@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.cli.client.NodeClient;
@@ -104,10 +105,9 @@ final class StationTables {
       }
       String repetition =
           Overlaps.repetition(edit, byStation.getOrDefault(edit.station(), List.of()));
-      row(
-          rule instanceof Change.Flag ? flags : adjustments,
-          edit.station(),
-          cells(rule, edit.period(), (edit.reason() + repetition).strip()));
+      for (List<String> cells : rows(rule, edit.period(), (edit.reason() + repetition).strip())) {
+        row(rule instanceof Change.Flag ? flags : adjustments, edit.station(), cells);
+      }
     }
     tables.put(PackageTable.stations, stations);
     tables.put(PackageTable.station_history, records);
@@ -115,31 +115,40 @@ final class StationTables {
     tables.put(PackageTable.adjustments, adjustments);
   }
 
-  private static List<String> cells(Change.Rule rule, TimeRange period, String reason) {
+  /** A drift has two rows, because a further column would change the bytes of cited packages. */
+  private static List<List<String>> rows(Change.Rule rule, TimeRange period, String reason) {
     String variable = rule.variable();
     String from = from(period);
+    String to = to(period);
     return switch (rule) {
-      case Change.Flag flag -> List.of(variable, from, to(period), flag.grade().toString(), reason);
-      case Change.Adjust adjust ->
-          List.of(
-              variable,
-              from,
-              to(period),
-              adjust.operation().toString(),
-              adjust.amountAt(period.fromMicros()).toPlainString(),
-              adjust.unit(),
-              reason,
-              adjust.drift() == null ? "" : adjust.amountAt(period.toMicros()).toPlainString());
+      case Change.Flag flag ->
+          List.of(List.of(variable, from, to, flag.grade().toString(), reason));
       case Change.Estimate one ->
           List.of(
-              variable,
-              from,
-              from,
-              one.kind(),
-              one.value().toPlainString(),
-              one.unit(),
-              reason,
-              "");
+              List.of(
+                  variable,
+                  from,
+                  from,
+                  one.kind(),
+                  one.value().toPlainString(),
+                  one.unit(),
+                  reason));
+      case Change.Adjust adjust -> {
+        BiFunction<String, Long, List<String>> row =
+            (suffix, time) ->
+                List.of(
+                    variable,
+                    from,
+                    to,
+                    adjust.operation() + suffix,
+                    adjust.amountAt(time).toPlainString(),
+                    adjust.unit(),
+                    reason);
+        yield adjust.drift() == null
+            ? List.of(row.apply("", period.fromMicros()))
+            : List.of(
+                row.apply("_at_from", period.fromMicros()), row.apply("_at_to", period.toMicros()));
+      }
     };
   }
 

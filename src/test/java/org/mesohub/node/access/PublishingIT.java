@@ -153,7 +153,7 @@ class PublishingIT {
         .containsExactly(
             "uni,ROOF,wind_speed,2024-05-01T07:00:00Z,2024-05-02T07:00:00Z,bad,frozen");
     assertThat(rows("adjustments.csv"))
-        .containsExactly("uni,ROOF,air_temperature,2024-06-01T07:00:00Z,,offset,-1,Cel,drift,");
+        .containsExactly("uni,ROOF,air_temperature,2024-06-01T07:00:00Z,,offset,-1,Cel,drift");
     assertThat(rows("sources.csv")).containsExactly("lab,logger,CC-BY-4.0");
     Map<String, Object> cff = new Yaml().load(Files.readString(folder.resolve("CITATION.cff")));
     assertThat(cff)

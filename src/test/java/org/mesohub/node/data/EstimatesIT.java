@@ -285,7 +285,10 @@ class EstimatesIT {
     cli.ok("export -s CITED --package " + folder.resolve("package"));
     assertThat(folder.resolve("package/adjustments.csv"))
         .content()
-        .contains("2024-06-02T12:00:00Z,estimate,20,Cel,", "2024-06-03T00:00:00Z,offset,0,Cel,,-2");
+        .contains(
+            "2024-06-02T12:00:00Z,estimate,20,Cel,",
+            "2024-06-03T00:00:00Z,offset_at_from,0,Cel,",
+            "2024-06-03T00:00:00Z,offset_at_to,-2,Cel,");
   }
 
   @Test
