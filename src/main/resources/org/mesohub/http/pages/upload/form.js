@@ -101,6 +101,8 @@ export class OptionForm {
   chosen = new Set();
   /** @type {Set<string>} Those that hold a proposal. */
   proposed = new Set();
+  /** @type {Map<string, string>} The choices that each option shows, as JSON. */
+  offered = new Map();
 
   /** @param {(option: string) => void} onChange */
   constructor(onChange) {
@@ -239,11 +241,16 @@ export class OptionForm {
   }
 
   /**
+   * Unchanged choices keep their elements. Pressing one ends the editing of a field, and the preview that this starts would otherwise
+   * replace it before the button is released, which loses the click.
    * @param {string} option
    * @param {Question["choices"]} offered
    */
   offerChoices(option, offered) {
     const { choices } = this.fields[option];
+    const shown = JSON.stringify(offered);
+    if (this.offered.get(option) === shown) return;
+    this.offered.set(option, shown);
     choices.hidden = !offered.length;
     choices.replaceChildren(
       ...offered.map(({ value, label, notice }) =>
