@@ -1,5 +1,9 @@
 package org.mesohub.api;
 
+import org.mesohub.proto.v1.AsideRequest;
+import org.mesohub.observation.notice.Severity;
+import org.mesohub.proto.v1.AsideResponse;
+import java.util.stream.Stream;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -26,6 +30,11 @@ public interface StationEdits {
       new StationEdits() {
         @Override
         public Future<Outcome> edit(Request request) {
+          return unsupported();
+        }
+
+        @Override
+        public Future<AsideResponse> aside(Aside request) {
           return unsupported();
         }
 
@@ -67,6 +76,9 @@ public interface StationEdits {
 
   /** Commits edits atomically, except those that would change nothing. */
   Future<Outcome> edit(Request request);
+
+  /** Lists, applies or discards the rows that puts have set aside. */
+  Future<AsideResponse> aside(Aside request);
 
   /** Lists edits in the order in which they apply. */
   Future<List<Entry>> list(Filter filter);
@@ -125,10 +137,48 @@ public interface StationEdits {
    * @param edits with their networks and the stored names of variables. A withdrawal needs only its
    *     target.
    * @param networks the request fails as FORBIDDEN if it would touch another network
+   * @param movesRows whether the caller may put and delete rows, as a shift does
    */
-  record Request(List<Edit> edits, boolean dryRun, String principal, Predicate<String> networks) {
+  record Request(
+      List<Edit> edits,
+      boolean dryRun,
+      String principal,
+      Predicate<String> networks,
+      boolean movesRows) {
+    public Request(List<Edit> edits, boolean dryRun, String principal, Predicate<String> networks) {
+      this(edits, dryRun, principal, networks, false);
+    }
+
     public Request withNetworks(Predicate<String> allowed) {
-      return new Request(edits, dryRun, principal, allowed);
+      return new Request(edits, dryRun, principal, allowed, movesRows);
+    }
+
+    /** The same caller's request for other edits. */
+    public Request of(List<Edit> others, boolean isDryRun) {
+      return new Request(others, isDryRun, principal, networks, movesRows);
+    }
+  }
+
+  /**
+   * What to do with some rows that were set aside.
+   *
+   * @param selection only its times, stations and networks count
+   * @param source empty for all
+   * @param networks those whose rows the caller may see and change
+   */
+  record Aside(
+      Selection selection,
+      String source,
+      AsideRequest.Action action,
+      String principal,
+      Predicate<String> networks) {
+    /** The limits of a response. */
+    public static final int GROUPS_MAX = 10_000;
+
+    public static final int VALUES_MAX = 1_000;
+
+    public Aside within(Predicate<String> allowed) {
+      return new Aside(selection, source, action, principal, networks.and(allowed));
     }
   }
 
@@ -140,7 +190,11 @@ public interface StationEdits {
    */
   record Outcome(long commit, List<Edit> edits, int unchanged, List<Notice> notices) {
     public List<String> warnings() {
-      return Notice.texts(notices);
+      return Notice.texts(notices.stream().filter(one -> one.severity() != Severity.NOTE).toList());
+    }
+
+    public Outcome with(Stream<Notice> more) {
+      return new Outcome(commit, edits, unchanged, Stream.concat(notices.stream(), more).toList());
     }
   }
 

@@ -1,5 +1,8 @@
 package org.mesohub.cli;
 
+import org.mesohub.cli.station.ApproveCommand;
+import org.mesohub.cli.station.ShiftCommand;
+import org.mesohub.cli.station.AsideCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -104,6 +107,9 @@ public final class Cli {
     commands.put("flag", FlagCommand::new);
     commands.put("adjust", AdjustCommand::new);
     commands.put("estimate", EstimateCommand::new);
+    commands.put("shift", ShiftCommand::new);
+    commands.put("approve", ApproveCommand::new);
+    commands.put("aside", AsideCommand::new);
     commands.put("check", CheckCommand::new);
     commands.put("days", DaysCommand::new);
     commands.put("formats", FormatsCommand::new);

@@ -1,5 +1,7 @@
 package org.mesohub.federation;
 
+import org.mesohub.proto.v1.AsideResponse;
+import org.mesohub.observation.station.Shift;
 import com.google.protobuf.Message;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -596,7 +598,13 @@ record FederatedNode(
         return localEdits
             .edit(request)
             .compose(FederatedNode.this::afterRefresh)
-            .map(done -> withOlderHolders(request, done));
+            .map(done -> withOlderHolders(request, done))
+            .compose(FederatedNode.this::withKeptCopies);
+      }
+
+      @Override
+      public Future<AsideResponse> aside(Aside request) {
+        return localEdits.aside(request);
       }
 
       @Override
@@ -645,6 +653,27 @@ record FederatedNode(
     return all;
   }
 
+  /** A shift, and its withdrawal, delete rows, which a copy may keep. */
+  private Future<StationEdits.Outcome> withKeptCopies(StationEdits.Outcome done) {
+    Edit shift =
+        done.edits().stream().filter(edit -> Shift.of(edit).isPresent()).findAny().orElse(null);
+    if (shift == null) {
+      return Future.succeededFuture(done);
+    }
+    String warning =
+        "the copy at cluster %s keeps rows at the times that are vacated, unless its federation.acceptDeletionsFrom names this cluster";
+    return federation
+        .copyHolders(
+            Selection.ALL.withRange(shift.period()).withNetworks(Set.of(shift.station().network())))
+        .map(holders ->
+            done.with(
+                holders.stream()
+                    .filter(one ->
+                        one.effect() == CopyHolder.Effect.KEEPS
+                            || one.effect() == CopyHolder.Effect.UNKNOWN)
+                    .map(one -> Notice.warning(warning.formatted(one.cluster())))));
+  }
+
   private StationEdits.Outcome withOlderHolders(
       StationEdits.Request request, StationEdits.Outcome done) {
     // In place of a withdrawal, the outcome has the edits that it undoes.
@@ -652,11 +681,7 @@ record FederatedNode(
         request.edits().stream().allMatch(edit -> edit.change() instanceof Change.Withdraw);
     Stream<String> older =
         federation.replication().olderCopyHolders(withdraws ? List.of() : done.edits());
-    return new StationEdits.Outcome(
-        done.commit(),
-        done.edits(),
-        done.unchanged(),
-        Stream.concat(done.notices().stream(), older.map(Notice::warning)).toList());
+    return done.with(older.map(Notice::warning));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package org.mesohub.grpc;
 
+import java.util.ArrayList;
+import org.mesohub.observation.TimeRange;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
@@ -74,6 +76,8 @@ public final class ResultsCodec {
             counts.computeIfAbsent(
                 station, key -> StationCounts.newBuilder().setStation(CheckCodec.write(key)));
     results.names.forEach((station, name) -> of.apply(station).setName(name));
+    results.finalPeriods.forEach((station, periods) ->
+        periods.forEach(one -> of.apply(station).addFinalUs(one.fromMicros()).addFinalUs(one.toMicros())));
     results.testedRows.forEach((station, rows) -> of.apply(station).setTested(rows));
     results.reporting.forEach(station -> of.apply(station).setReporting(true));
     return counts.values().stream().map(StationCounts.Builder::build).toList();
@@ -140,6 +144,12 @@ public final class ResultsCodec {
     StationKey station = CheckCodec.read(counts.getStation());
     if (counts.hasName()) {
       results.names.put(station, counts.getName());
+    }
+    for (int i = 0; i + 1 < counts.getFinalUsCount(); i += 2) {
+      results
+          .finalPeriods
+          .computeIfAbsent(station, absent -> new ArrayList<>())
+          .add(new TimeRange(counts.getFinalUs(i), counts.getFinalUs(i + 1)));
     }
     if (counts.hasTested()) {
       results.testedRows.put(station, counts.getTested());

@@ -1,5 +1,11 @@
 package org.mesohub.grpc;
 
+import org.mesohub.observation.station.Approval;
+import org.mesohub.observation.station.Shift;
+import org.mesohub.storage.catalog.EditCodec;
+import java.util.ArrayList;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.TimeRange;
 import java.util.List;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
@@ -12,26 +18,69 @@ import org.mesohub.proto.v1.StationEdit.ChangeCase;
 import org.mesohub.proto.v1.StationHistory;
 import org.mesohub.weather.check.Check;
 
-/** Converts the fields of an edit for maintenance and dismissals to and from their stored notes. */
+/** Converts the fields of an edit for maintenance, dismissals, approvals and shifts to and from their stored notes. */
 public final class TypedNotes {
   private TypedNotes() {}
 
   /** Gives a requested edit the note that stores it. A listed edit may be sent back unchanged. */
   public static StationEdit withNote(StationEdit edit) {
-    if (!edit.getMaintenance() && !edit.hasDismissal()) {
+    var notes = new ArrayList<Change.Note>();
+    if (edit.getMaintenance()) {
+      if (!edit.hasToUs() && !edit.hasNote()) {
+        throw ApiException.invalid("edits: the maintenance has no end; set to_us");
+      }
+      notes.add(Maintenance.NOTE);
+    }
+    if (edit.hasDismissal()) {
+      notes.add(read(edit.getDismissal()).note());
+    }
+    if (edit.hasApproval()) {
+      notes.add(approval(edit));
+    }
+    if (edit.getShiftSeconds() != 0) {
+      notes.add(shift(edit.getShiftSeconds()));
+    }
+    if (notes.isEmpty()) {
       return edit;
     }
-    if (edit.getMaintenance() && !edit.hasToUs() && !edit.hasNote()) {
-      throw ApiException.invalid("edits: the maintenance has no end; set to_us");
-    }
-    String note =
-        (edit.hasDismissal() ? read(edit.getDismissal()).note() : Maintenance.NOTE).text();
-    boolean hasOther =
-        edit.getChangeCase() != ChangeCase.CHANGE_NOT_SET && !edit.getNote().equals(note);
-    if (hasOther || (edit.getMaintenance() && edit.hasDismissal())) {
+    String note = notes.getFirst().text();
+    if (notes.size() > 1
+        || (edit.getChangeCase() != ChangeCase.CHANGE_NOT_SET && !edit.getNote().equals(note))) {
       throw ApiException.invalid("edits: an edit has several changes; send an edit for each");
     }
     return edit.toBuilder().setNote(note).build();
+  }
+
+  private static Change.Note approval(StationEdit edit) {
+    if (!edit.hasToUs() || edit.getToUs() >= TimeRange.TIME_END_MICROS) {
+      throw ApiException.invalid("edits: the approval has no end; set to_us");
+    }
+    String zone = edit.getApproval().getZone();
+    if (zone.isEmpty()) {
+      return Approval.IN_OWN_ZONE;
+    }
+    if (Approval.zone(zone).isEmpty()) {
+      throw ApiException.invalid(
+          "edits: the zone of the approval, '%.64s', is unknown; give one such as America/Denver"
+              .formatted(zone));
+    }
+    return Approval.note(zone);
+  }
+
+  private static Change.Note shift(long seconds) {
+    if (seconds < -Shift.SECONDS_MAX || seconds > Shift.SECONDS_MAX) {
+      throw ApiException.invalid("edits: a shift is of more than 400 years; check its amount");
+    }
+    return Shift.note(seconds);
+  }
+
+  /**
+   * An edit as a client requests it. An approval or a shift has no note, which a node of an earlier
+   * release would store without acting on it.
+   */
+  public static StationEdit request(Edit edit) {
+    StationEdit message = EditCodec.write(edit);
+    return edit.bindsPuts() ? withFields(message).toBuilder().clearNote().build() : message;
   }
 
   private static Dismissal read(org.mesohub.proto.v1.Dismissal message) {
@@ -67,6 +116,11 @@ public final class TypedNotes {
                 .addAllChecks(one.checks())
                 .addAllVariables(one.variables())
                 .setAlert(one.alert()));
+    if (edit.hasNote()) {
+      Edit stored = EditCodec.read(edit);
+      Approval.of(stored).ifPresent(one -> typed.getApprovalBuilder().setZone(one.zone().getId()));
+      Shift.of(stored).ifPresent(one -> typed.setShiftSeconds(one.seconds()));
+    }
     return typed.build();
   }
 

@@ -155,6 +155,11 @@ public final class Wording {
     return LABELLED_IN_HEADINGS.contains(variable) ? label(variable) : variable.replace('_', ' ');
   }
 
+  /** {@code 1 row}, {@code 2 rows} */
+  public static String count(long number, String thing) {
+    return number + " " + thing + (number == 1 ? "" : "s");
+  }
+
   public static String interval(int seconds) {
     if (seconds % 3_600 == 0) {
       return seconds / 3_600 + " h";

@@ -1,5 +1,6 @@
 package org.mesohub.api.access;
 
+import org.mesohub.proto.v1.AsideResponse;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,6 +34,12 @@ record DisclosedEdits(StationEdits edits, Disclosures disclosures) implements St
                 done.edits().stream().flatMap(this::disclosed).toList(),
                 done.unchanged(),
                 done.notices()));
+  }
+
+  /** Those rows have all their columns. */
+  @Override
+  public Future<AsideResponse> aside(Aside request) {
+    return edits.aside(request.within(network -> disclosures.of(network).isWhole()));
   }
 
   @Override

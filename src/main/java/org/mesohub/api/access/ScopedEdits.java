@@ -1,5 +1,6 @@
 package org.mesohub.api.access;
 
+import org.mesohub.proto.v1.AsideResponse;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,13 @@ record ScopedEdits(StationEdits edits, NetworkView view) implements StationEdits
     return view.scope().publicOnly()
         ? forbidden()
         : edits.edit(request.withNetworks(view.scope()::permits));
+  }
+
+  @Override
+  public Future<AsideResponse> aside(Aside request) {
+    return view.scope().publicOnly()
+        ? forbidden()
+        : edits.aside(request.within(view.scope()::permits));
   }
 
   @Override

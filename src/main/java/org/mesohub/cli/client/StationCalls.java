@@ -1,5 +1,7 @@
 package org.mesohub.cli.client;
 
+import org.mesohub.proto.v1.AsideResponse;
+import org.mesohub.proto.v1.AsideRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -37,6 +39,17 @@ public final class StationCalls {
       return client.call(StationServiceGrpcClient.Edit, request);
     } catch (CallException e) {
       throw request.getDryRun()
+          ? new CliException(e.exitCodeOfRead(), String.valueOf(e.getMessage()))
+          : e.ofChange();
+    }
+  }
+
+  /** Every failure is a {@link CliException}. */
+  public static AsideResponse aside(NodeClient client, AsideRequest request) {
+    try {
+      return client.call(StationServiceGrpcClient.Aside, request);
+    } catch (CallException e) {
+      throw request.getAction() == AsideRequest.Action.LIST
           ? new CliException(e.exitCodeOfRead(), String.valueOf(e.getMessage()))
           : e.ofChange();
     }

@@ -25,6 +25,10 @@ enum PackageTable {
   adjustments(
       "Corrections of values, in the order in which they apply.",
       "network station variable from:datetime to:datetime operation amount:number unit reason"),
+  /** Only if a station has an approval, so that packages from before approvals keep their bytes. */
+  status(
+      "The periods whose values their owner has approved as final, and those that are provisional.",
+      "network station status from:datetime to:datetime"),
   sources(
       "The sources that the rows were put from, and the clusters that received them.",
       "cluster source licence");

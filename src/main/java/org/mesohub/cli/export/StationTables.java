@@ -1,5 +1,7 @@
 package org.mesohub.cli.export;
 
+import org.mesohub.observation.station.Approval;
+import java.util.function.BiConsumer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -91,6 +93,12 @@ final class StationTables {
       station(stations, key, times, history, positions.getOrDefault(key, Description.NONE));
       history(records, key, history);
     });
+
+    if (histories.values().stream().anyMatch(history -> !Approval.in(history).isEmpty())) {
+      Csv status = PackageTable.status.empty();
+      keys.forEach(key -> status(status, key, histories.getOrDefault(key, RecordHistory.NONE)));
+      tables.put(PackageTable.status, status);
+    }
 
     Csv flags = PackageTable.flags.empty();
     Csv adjustments = PackageTable.adjustments.empty();
@@ -190,7 +198,7 @@ final class StationTables {
   private void history(Csv table, StationKey key, RecordHistory history) {
     var facts = new ArrayList<>(Fact.of(history));
     for (Edit note : history.notes()) {
-      facts.add(new Fact("note", "", ((Change.Note) note.change()).text(), note.period()));
+      facts.add(Fact.ofNote(note));
     }
     history.formerIds().forEach(id -> facts.add(new Fact("former_id", "", id, TimeRange.ALL)));
     for (Fact fact : facts) {
@@ -199,6 +207,24 @@ final class StationTables {
         row(table, key, List.of(fact.kind(), fact.name(), fact.value(), from(period), to(period)));
       }
     }
+  }
+
+  /** Divides the exported range into its final and provisional periods. */
+  private void status(Csv table, StationKey key, RecordHistory history) {
+    BiConsumer<String, TimeRange> add =
+        (status, period) -> {
+          TimeRange part = period.intersect(range);
+          if (!part.isEmpty()) {
+            row(table, key, List.of(status, from(part), to(part)));
+          }
+        };
+    long from = TimeRange.TIME_MIN_MICROS;
+    for (TimeRange period : Approval.finalPeriods(history)) {
+      add.accept(Approval.PROVISIONAL, new TimeRange(from, period.fromMicros()));
+      add.accept(Approval.FINAL, period);
+      from = period.toMicros();
+    }
+    add.accept(Approval.PROVISIONAL, new TimeRange(from, TimeRange.TIME_END_MICROS));
   }
 
   private static void row(Csv table, StationKey key, List<String> cells) {

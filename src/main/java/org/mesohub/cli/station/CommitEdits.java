@@ -49,6 +49,7 @@ public final class CommitEdits {
     return switch (commitKind) {
       case "flag" -> List.of("flag");
       case "adjust" -> List.of("adjust", "estimate");
+      case "approve", "shift" -> List.of("note");
       case "stations" -> List.of("describe", "sensor", "note", "rename", "release", "remove");
       default -> List.of();
     };

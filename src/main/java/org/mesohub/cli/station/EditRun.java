@@ -1,5 +1,8 @@
 package org.mesohub.cli.station;
 
+import org.mesohub.api.NoticeCodec;
+import org.mesohub.grpc.TypedNotes;
+import org.mesohub.observation.notice.Severity;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Consumer;
@@ -55,6 +58,9 @@ record EditRun(
       report(text.of(edit) + (dryRun || stored.size() == 1 ? "" : "; id " + edit.id()));
       details.accept(edit);
     }
+    NoticeCodec.read(done.getTypedNoticesList()).stream()
+        .filter(notice -> notice.severity() == Severity.NOTE)
+        .forEach(notice -> report("  " + notice.text()));
     if (stored.isEmpty()) {
       report("nothing changed: this is recorded already");
     } else if (dryRun) {
@@ -148,7 +154,7 @@ record EditRun(
 
   private EditResponse send(List<Edit> edits) {
     var request = EditRequest.newBuilder().setDryRun(dryRun);
-    edits.forEach(edit -> request.addEdits(EditCodec.write(edit)));
+    edits.forEach(edit -> request.addEdits(TypedNotes.request(edit)));
     EditResponse done = StationCalls.edit(client, request.build());
     done.getWarningsList().forEach(warning -> console.message("warning: " + warning));
     return done;

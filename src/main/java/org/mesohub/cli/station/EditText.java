@@ -1,5 +1,7 @@
 package org.mesohub.cli.station;
 
+import org.mesohub.observation.station.Approval;
+import org.mesohub.observation.station.Shift;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -61,6 +63,12 @@ record EditText(ZoneId zone, boolean labelled) {
       return lead + "records removed";
     }
     TimeRange period = edit.period();
+    if (edit.bindsPuts()) {
+      return lead
+          + Shift.of(edit).map(shift -> "rows shifted by " + shift.amount()).orElse(Approval.FINAL)
+          + ", "
+          + period(period);
+    }
     if (change instanceof Change.Note note) {
       return "%s%snote '%s', %s"
           .formatted(

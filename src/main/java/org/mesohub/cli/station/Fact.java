@@ -1,5 +1,9 @@
 package org.mesohub.cli.station;
 
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Approval;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Shift;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -69,6 +73,14 @@ public record Fact(String kind, String name, String value, TimeRange period) {
         .forEach(one ->
             facts.add(new Fact(SENSOR, one.variable(), EditText.device(one), TimeRange.ALL)));
     return facts;
+  }
+
+  /** A note, or the approval or shift that it stands for. */
+  public static Fact ofNote(Edit note) {
+    return Approval.of(note)
+        .map(approval -> new Fact("approval", "", Approval.FINAL, note.period()))
+        .or(() -> Shift.of(note).map(shift -> new Fact("shift", "", shift.amount(), note.period())))
+        .orElseGet(() -> new Fact("note", "", ((Change.Note) note.change()).text(), note.period()));
   }
 
   /** The facts of one history that another lacks at some time of their periods. */

@@ -59,18 +59,18 @@ final class RecordList {
     add(station, fact, "", "", "", "", "", "", "");
   }
 
-  /** Adds a rule. */
   void add(StationEdit message) {
-    Edit edit = EditCodec.read(message);
-    var rule = (Change.Rule) edit.change();
-    add(edit, rule.variable(), rule.effect(edit.period()), message.getWithdrawnBy());
+    add(EditCodec.read(message), message.getWithdrawnBy());
   }
 
-  void add(Edit edit, String name, String value, String withdrawnBy) {
+  /** Adds a rule or a note. */
+  void add(Edit edit, String withdrawnBy) {
     Stamp stamp = edit.stamp();
     add(
         edit.station(),
-        new Fact(edit.change().kind(), name, value, edit.period()),
+        edit.change() instanceof Change.Rule rule
+            ? new Fact(rule.kind(), rule.variable(), rule.effect(edit.period()), edit.period())
+            : Fact.ofNote(edit),
         edit.id(),
         edit.reason(),
         stamp.author(),

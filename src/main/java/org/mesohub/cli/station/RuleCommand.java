@@ -30,21 +30,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * What {@code flag}, {@code adjust} and {@code estimate} share: adding, listing and withdrawing
- * rules.
- */
-abstract class RuleCommand implements Callable<Integer> {
-  final Console console;
-  private final String kind;
-  private final String effectOptions;
-
-  @Spec @Nullable CommandSpec spec;
-  @Mixin StationArguments station = new StationArguments();
-  @Mixin PeriodOptions.Span times = new PeriodOptions.Span();
-  @Mixin EditOptions options = new EditOptions();
-  @Mixin RecordList.Options output = new RecordList.Options();
-
+/** What {@code flag}, {@code adjust} and {@code estimate} share: rules for some variables. */
+abstract class RuleCommand extends ReviewCommand {
   @Option(
       names = {"--var", "-v"},
       paramLabel = "NAME",
@@ -54,29 +41,12 @@ abstract class RuleCommand implements Callable<Integer> {
               + " all. Repeatable or comma-separated.")
   List<String> variables = new ArrayList<>();
 
-  @Option(
-      names = "--list",
-      description = "List those in force; stations, variables and times filter them.")
-  boolean list;
-
-  @Option(names = "--withdrawn", description = "With --list: include withdrawn ones.")
-  boolean withdrawn;
-
-  @Option(
-      names = "--withdraw",
-      paramLabel = "ID",
-      split = ",",
-      description = "Withdraw one, or all of one command, by its id. Repeatable.")
-  List<String> ids = new ArrayList<>();
-
   /**
    * @param kind the name of the command, and of its edits
    * @param effectOptions the options that say what a new rule does, separated by blanks
    */
   RuleCommand(Console console, String kind, String effectOptions) {
-    this.console = console;
-    this.kind = kind;
-    this.effectOptions = effectOptions;
+    super(console, kind, "--var " + effectOptions);
   }
 
   /** The new rule for a variable. Throws {@link CliException}. */
@@ -86,31 +56,11 @@ abstract class RuleCommand implements Callable<Integer> {
   abstract boolean isListed(Change.Rule rule);
 
   @Override
-  public Integer call() {
-    if (list) {
-      refuse("--list changes nothing", "--withdraw --reason --public --dry-run");
-      list();
-      return ExitCode.OK;
-    }
-    refuse("it needs --list", "--withdrawn --as-of --format --output");
-    if (ids.isEmpty()) {
-      add();
-      return ExitCode.OK;
-    }
-    refuse("--withdraw undoes a whole rule", "--var --from --to " + effectOptions);
-    if (!station.any().isEmpty() || !station.network.isEmpty()) {
-      throw CliException.usage("--withdraw takes only ids; remove the station and network");
-    }
-    try (EditRun run = options.connect(console, times.zone())) {
-      run.withdraw(ids);
-    }
-    return ExitCode.OK;
+  boolean isListed(Edit edit) {
+    return edit.change() instanceof Change.Rule rule && isListed(rule) && hasVariable(rule);
   }
 
-  void refuse(String reason, String names) {
-    RefusesOptions.refuseGiven(Objects.requireNonNull(spec), reason, names.split(" ", -1));
-  }
-
+  @Override
   void add() {
     List<StationKey> keys = station.some();
     // The options are checked before any node is asked for a zone.
@@ -140,43 +90,6 @@ abstract class RuleCommand implements Callable<Integer> {
     try (EditRun run =
         options.connect(console, zones.size() == 1 ? times.zone() : ZoneOffset.UTC)) {
       run.commit(edits, "mesohub " + kind + " --withdraw", edit -> CoveredValues.report(run, edit));
-    }
-  }
-
-  static String zoneId(ZoneId zone) {
-    return zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId();
-  }
-
-  private void list() {
-    if (ZoneOption.needsStations(times.zone)) {
-      times.resolve(console, options.connection, station.one());
-    }
-    var request =
-        ListEditsRequest.newBuilder()
-            .addKinds(kind)
-            .setWithdrawn(withdrawn)
-            .setAsOfCommit(output.past.resolve(console, options.connection, times.zone, false));
-    station.any().forEach(key -> request.addStations(StationArguments.selector(key)));
-    if (!station.network.isEmpty()) {
-      request.addNetworks(station.network);
-    }
-    EditCodec.bounds(times.period(), request::setFromUs, request::setToUs);
-    var rules = new RecordList(times.zone());
-    try (NodeClient client = options.connection.connect(console)) {
-      List<StationEdit> listed =
-          StationCalls.list(client, request.build()).stream()
-              .filter(message ->
-                  EditCodec.read(message).change() instanceof Change.Rule rule
-                      && isListed(rule)
-                      && hasVariable(rule))
-              .toList();
-      listed.forEach(rules::add);
-      StationCalls.overlaps(listed).forEach(console::message);
-      StationCalls.unmarkedJoins(client, request.build()).forEach(console::message);
-    }
-    rules.print(console, output);
-    if (rules.isEmpty()) {
-      console.message("this cluster has none that match");
     }
   }
 

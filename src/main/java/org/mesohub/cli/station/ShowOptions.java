@@ -101,7 +101,7 @@ final class ShowOptions {
     }
     Fact.of(known.history()).forEach(fact -> list.add(key, fact));
     for (Edit note : known.history().notes()) {
-      list.add(note.of(key), "", ((Change.Note) note.change()).text(), "");
+      list.add(note.of(key), "");
     }
     if (known.hasRows()) {
       StationInfo rows = known.listed();

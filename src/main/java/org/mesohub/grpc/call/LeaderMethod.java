@@ -48,6 +48,7 @@ public record LeaderMethod(@Nullable Right right, boolean changes, int staleness
           read(V1 + "ObservationService/Follow", Right.READ),
           change(V1 + "ObservationService/Compact", Right.ADMIN),
           change(V1 + "StationService/Edit", Right.CURATE),
+          change(V1 + "StationService/Aside", Right.CURATE),
           read(V1 + "StationService/ListEdits", Right.READ),
           read(V1 + "StationService/Show", Right.READ),
           read(V1 + "StationService/Networks", Right.READ),

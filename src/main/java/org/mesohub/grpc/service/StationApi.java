@@ -1,5 +1,8 @@
 package org.mesohub.grpc.service;
 
+import org.mesohub.proto.v1.AsideResponse;
+import org.mesohub.proto.v1.AsideRequest;
+import org.mesohub.grpc.Principals;
 import static org.mesohub.api.ApiException.invalid;
 import static org.mesohub.proto.v1.Scope.SCOPE_LOCAL;
 
@@ -82,6 +85,7 @@ public record StationApi(NodeApi node) {
     return context
         .service(Stations.getDescriptor().findServiceByName("StationService"))
         .unary("Edit", Right.CURATE, EditRequest.parser(), api::edit)
+        .unary("Aside", Right.CURATE, AsideRequest.parser(), api::aside)
         .serverStream("ListEdits", Right.READ, ListEditsRequest.parser(), api::list)
         .unary("Show", Right.READ, ShowRequest.parser(), api::show)
         .unary(
@@ -128,8 +132,39 @@ public record StationApi(NodeApi node) {
         ReadContext.of(view, Notices.acceptingFailures()),
         view.edits(),
         cells -> putCells(view, principal, cells),
-        new StationEdits.Request(edits, request.getDryRun(), principal.name(), any -> true),
+        new StationEdits.Request(
+            edits,
+            request.getDryRun(),
+            principal.name(),
+            any -> true,
+            principal.rights().containsAll(Set.of(Right.PUT, Right.DELETE))),
         request.getOneSite());
+  }
+
+  private Future<AsideResponse> aside(Principal principal, AsideRequest request) {
+    Right further =
+        switch (request.getAction()) {
+          case LIST -> Right.READ;
+          case APPLY -> Right.PUT;
+          case DISCARD -> Right.DELETE;
+          case UNRECOGNIZED -> throw invalid("action: expected LIST, APPLY or DISCARD");
+        };
+    Principals.demand(principal, Right.READ);
+    Principals.demand(principal, further);
+    var selection =
+        new Selection(
+            EditCodec.range(
+                request.hasFromUs(), request.getFromUs(), request.hasToUs(), request.getToUs()),
+            RequestCodec.stations(request.getStationsList()),
+            Set.copyOf(request.getNetworksList()),
+            null,
+            List.of());
+    NodeApi view = node.calledBy(principal.caller());
+    view.checkAccess(selection);
+    return view.edits()
+        .aside(
+            new StationEdits.Aside(
+                selection, request.getSource(), request.getAction(), principal.name(), any -> true));
   }
 
   /** The right to curate suffices, because the cells are missing and replace none. */

@@ -1,5 +1,7 @@
 package org.mesohub.input.ingest;
 
+import org.mesohub.input.ingest.station.Shifter;
+import org.mesohub.input.ingest.aside.AsideService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -239,7 +241,7 @@ public final class Ingest implements AutoCloseable {
         new Committer(
             new PutGroupCommit(catalogue, preparer, pins, rejects, space, clockMicros),
             settings.limits.waitingPutsMax());
-    this.editWriter = new EditWriter(catalogue, stations, store, leases, pins, committer::mayWrite);
+    this.editWriter = new EditWriter(catalogue, engine, stations, store, leases, pins, committer::mayWrite);
     this.stationPut = new StationPut(editWriter, rejects);
     this.cacheWarmer = new FollowerCacheWarmer(committer, preparer, engine, pins, catalogue::state);
     this.warmerSchedule =
@@ -405,22 +407,9 @@ public final class Ingest implements AutoCloseable {
     slot.acquire();
     try {
       ObservationBatch canonical = NetworkAliases.resolve(rows.rows(), settings.networks.aliases());
-      VersionBatch sorted = sorted(new VersionBatch(canonical, rows.origins(), rows.origin()));
+      VersionBatch sorted = Sorter.sort(new VersionBatch(canonical, rows.origins(), rows.origin()));
       ObservationBatch ready = sorted.rows();
-      var info =
-          new PutInfo(
-              putIds.next(),
-              PutOptions.plain(principal),
-              null,
-              Journal.COPY_FORMAT,
-              0,
-              List.of(),
-              0,
-              ready.stations().size(),
-              0,
-              null,
-              PutFindings.NONE,
-              TableReading.getDefaultInstance());
+      PutInfo info = unparsed(PutOptions.plain(principal), Journal.COPY_FORMAT, ready);
       List<Origin> origins =
           storesMeanings()
               ? rows.origins()
@@ -433,17 +422,35 @@ public final class Ingest implements AutoCloseable {
     }
   }
 
-  private static VersionBatch sorted(VersionBatch rows) {
-    Sorter.Sorted sorted = Sorter.sort(rows.rows(), Origin.local("", ""));
-    int[] origin = IntStream.of(sorted.inputRow()).map(row -> rows.origin()[row]).toArray();
-    return new VersionBatch(sorted.batch().rows(), rows.origins(), origin);
+  /** Describes a put of rows that no reader has produced. */
+  private PutInfo unparsed(PutOptions options, String format, ObservationBatch rows) {
+    return new PutInfo(
+        putIds.next(),
+        options,
+        null,
+        format,
+        0,
+        List.of(),
+        0,
+        rows.stations().size(),
+        0,
+        null,
+        PutFindings.NONE,
+        TableReading.getDefaultInstance());
+  }
+
+  private long putAside(VersionBatch sorted, String source, String principal) {
+    PutOptions options = PutOptions.builder(principal).source(source).build();
+    return puts.put(unparsed(options, "aside", sorted.rows()), new PutRows.Stamped(sorted, true))
+        .join()
+        .commit();
   }
 
   /** See {@link RepeatedValues#undone}. Blocks. */
   public @Nullable VersionBatch undoneCorrections(VersionBatch taken) {
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       return new RepeatedValues(new StoredVersions(reverter.engine(), pinned.state()))
-          .undone(sorted(taken), Math.max(clockMicros.getAsLong(), pinned.state().timeMicros()));
+          .undone(Sorter.sort(taken), Math.max(clockMicros.getAsLong(), pinned.state().timeMicros()));
     }
   }
 
@@ -495,17 +502,39 @@ public final class Ingest implements AutoCloseable {
 
   /** Lists and reverts commits. */
   public Commits commits() {
+    return commitService();
+  }
+
+  private CommitService commitService() {
     return new CommitService(
         vertx, reverter, new EditReverts(editWriter), reverts, settings.networks, sensors);
   }
 
   public StationEdits edits(
       Retrieval reads, Function<StoredVersions, EarlierRenames> earlierRenames) {
+    var aside =
+        new AsideService(
+            catalogue,
+            reverter.engine().chunks(),
+            pins,
+            reverter.uploads(),
+            settings.networks,
+            this::putAside);
     return new EditService(
         vertx,
         editWriter,
-        reverter.engine(),
         reverter::rerank,
+        new Shifter(
+            editWriter,
+            reverter.uploads(),
+            committer,
+            space,
+            clockMicros,
+            revert -> commitService().run(revert)),
+        request ->
+            Future.fromCompletionStage(
+                CompletableFuture.supplyAsync(() -> aside.run(request), reverts),
+                vertx.getOrCreateContext()),
         reads,
         editors,
         settings.networks,

@@ -1,5 +1,9 @@
 package org.mesohub.input.ingest;
 
+import org.mesohub.storage.segment.ChunkEncoder;
+import org.mesohub.storage.catalog.StoredObject;
+import org.mesohub.storage.segment.Sorter;
+import org.mesohub.storage.catalog.AsideObjects;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -113,6 +117,23 @@ public final class RunUpload {
     ChunkId id = ChunkId.of(page);
     enqueue(id, page);
     return id;
+  }
+
+  /**
+   * Adds chunks of versions that are not part of the run; durable after {@link #settle}.
+   *
+   * @return the objects that would keep them
+   */
+  public List<StoredObject> addAside(VersionBatch versions, long timeMicros) {
+    var objects = new ArrayList<StoredObject>();
+    var aside =
+        new ChunkEncoder(chunk -> {
+          enqueue(chunk);
+          objects.add(AsideObjects.of(chunk, timeMicros));
+        });
+    aside.add(Sorter.sort(versions));
+    aside.finish();
+    return objects;
   }
 
   /** Flushes the buffered blobs and blocks until all uploads are durable. */

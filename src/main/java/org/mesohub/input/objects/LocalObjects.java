@@ -1,5 +1,6 @@
 package org.mesohub.input.objects;
 
+import org.mesohub.storage.catalog.AsideObjects;
 import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.Future;
@@ -171,6 +172,9 @@ public final class LocalObjects implements ObjectApi {
               + StoredObject.ID_BYTES_MAX
               + " UTF-8 bytes without control characters");
     }
+    if (id.startsWith(AsideObjects.FOLDER)) {
+      throw invalid("id: " + AsideObjects.FOLDER + " holds the rows that were set aside; use another");
+    }
     if (wanted.timeMicros() != UNKNOWN && !TimeRange.ALL.contains(wanted.timeMicros())) {
       throw invalid("time: only times from 1800 to 2199 can be stored");
     }
@@ -281,13 +285,7 @@ public final class LocalObjects implements ObjectApi {
     try (Pins.Pinned pinned = parts.pins().pin(parts.catalogue()::state)) {
       CatalogueState state = pinned.state();
       StoredObject there = directory.get(state, id);
-      var command =
-          DeleteObject.newBuilder().setId(id).setIndex(StoredObjects.name(state.objects().index()));
-      StoredObject indexed = directory.indexed(state, id);
-      if (indexed != null) {
-        command.setIndexed(indexed.toProto());
-      }
-      Applied applied = parts.catalogue().propose(Entry.newBuilder().setDeleteObject(command));
+      Applied applied = parts.catalogue().propose(directory.deletion(state, id));
       if (applied.hasDone()) {
         return Item.of(there);
       }

@@ -1,5 +1,6 @@
 package org.mesohub.input.objects;
 
+import org.mesohub.proto.internal.v1.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +31,11 @@ final class ObjectDirectory {
 
   /** The object of an id; null: there is none. */
   @Nullable StoredObject find(CatalogueState state, String id) {
-    StoredObjects objects = state.objects();
-    Change change = objects.changes().get(id);
-    return change == null ? index.find(objects.index(), id) : change.object();
+    return state.objects().find(index, id);
   }
 
-  /** The object of an id as the index alone has it. */
-  @Nullable StoredObject indexed(CatalogueState state, String id) {
-    return index.find(state.objects().index(), id);
+  Entry.Builder deletion(CatalogueState state, String id) {
+    return state.objects().deletion(index, id);
   }
 
   StoredObject get(CatalogueState state, String id) {

@@ -1,5 +1,7 @@
 package org.mesohub.node.deletion;
 
+import org.mesohub.input.ingest.FinalPeriods;
+import org.mesohub.storage.scan.StoredVersions;
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -156,7 +158,7 @@ public final class Deletion {
       }
       // A leader that was succeeded unawares may not know of rows that are there.
       Entry.Builder entry = Entry.newBuilder().setDeleteRows(command);
-      entry.getRecordBuilder().setPrincipal(principal);
+      entry.setHeededCommit(state.commit()).getRecordBuilder().setPrincipal(principal);
       Applied applied =
           command.getDeleted() == 0 && token == null
               ? catalogue.check(entry)
@@ -201,6 +203,7 @@ public final class Deletion {
     var command = DeleteRows.newBuilder();
     var days = new TreeMap<Integer, DayDelta>();
     for (Selection part : new StoredRows(state, asked).parts()) {
+      FinalPeriods.requireOpen(new StoredVersions(engine, state), part);
       List<DayDelta> own = days(state, part);
 
       if (days.values().stream().noneMatch(DayDelta::getChanged)) {

@@ -282,6 +282,13 @@ public enum ChangeCode implements Code {
       "that is not a {kind} invitation, which begins with {prefix}",
       Remedy.of(
           "pass the line that mesohub {kind} invite has printed", "paste the whole invitation")),
+  PERIOD_IS_FINAL(
+      Severity.ERROR,
+      "{station} is final {period}",
+      Remedy.of(
+          "nothing was changed: leave that period out, or reopen it with 'mesohub approve --withdraw {approval}'",
+          "leave that period out, or withdraw its approval under History")),
+  ROWS_SHIFTED(Severity.NOTE, "moves {rows}, the first from {before} to {after}{rules}", Remedy.NONE),
   INVALID_ADDRESS(
       Severity.ERROR,
       "that is not an address",

@@ -396,6 +396,32 @@ public enum PutCode implements Code {
       Remedy.of(
           "to take a correction back, use 'mesohub revert'",
           "to take a correction back, undo its upload")),
+  ROWS_SET_ASIDE(
+      Severity.WARNING,
+      "set aside: {rows} that would change a final period, as {station} is final {period}",
+      Remedy.of(
+          "see them with 'mesohub aside'; to store them, run 'mesohub approve --withdraw {approval}' and 'mesohub aside --apply'",
+          "to store them, withdraw the approval on the station's page, and choose “Rows set aside” there")),
+  FINAL_ROWS_KEPT(
+      Severity.WARNING,
+      "not removed: {rows} of a final period that the input lacks, wholly or in part",
+      Remedy.of(
+          "to remove them, withdraw the approval and repeat the put",
+          "to remove them, withdraw the approval and upload the file again")),
+  FORMER_TIMES_REPEATED(
+      Severity.NOTE, "unchanged: {rows} that were moved by {amount} with shift {shift}", Remedy.NONE),
+  FORMER_TIMES_SET_ASIDE(
+      Severity.WARNING,
+      "set aside: {rows} with new values and the wrong clock that shift {shift} has corrected by {amount}",
+      Remedy.of(
+          "see them at their corrected times with 'mesohub aside', and store them with 'mesohub aside --apply'",
+          "to store them at their corrected times, choose “Rows set aside” on the station's page")),
+  ROWS_IN_SHIFTED_PERIOD(
+      Severity.WARNING,
+      "stored at the times given: {rows} of a period whose clock shift {shift} has corrected by {amount}",
+      Remedy.of(
+          "if they have the same wrong clock, revert this put and withdraw the shift, then put and shift again",
+          "if they have the same wrong clock, undo this upload and withdraw the shift, then upload and shift again")),
   DELETIONS_KEPT(
       Severity.WARNING,
       "not stored: {rows} that this source had sent before, and that somebody has deleted since",

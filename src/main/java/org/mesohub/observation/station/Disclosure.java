@@ -143,7 +143,7 @@ public record Disclosure(
     }
     Edit bare = withoutPrivateText(edit);
     Optional<Change> shownChange =
-        edit.change() instanceof Change.Note note
+        edit.change() instanceof Change.Note note && !edit.bindsPuts()
             ? note(note, edit.isPublic())
             : change(edit.change());
     return shownChange.map(change ->

@@ -77,6 +77,11 @@ public record Edit(
         && (target.equals(stamp.batch()) || target.equals(id()));
   }
 
+  /** Whether it is an {@link Approval} or a {@link Shift}, which puts must heed. */
+  public boolean bindsPuts() {
+    return Approval.of(this).isPresent() || Shift.of(this).isPresent();
+  }
+
   public boolean overlaps(TimeRange range) {
     return !period.intersect(range).isEmpty();
   }

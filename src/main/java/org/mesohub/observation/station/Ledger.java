@@ -1,5 +1,7 @@
 package org.mesohub.observation.station;
 
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -77,6 +79,24 @@ public final class Ledger {
   /** Without withdrawals and what they undo, in {@link Edit#ORDER}. */
   public List<Edit> inForce() {
     return inForce;
+  }
+
+  /**
+   * What some edits in force stand for, by the current ids of their stations and in their order. A
+   * partner's networks are left out.
+   */
+  <T> Map<StationKey, List<T>> ownByStation(Function<Edit, Optional<T>> meaning) {
+    var found = new HashMap<StationKey, List<T>>();
+    for (Edit edit : inForce) {
+      if (meaning.apply(edit).isPresent() && partnerNetwork(edit).isEmpty()) {
+        for (Edit part : renames.byStation(edit)) {
+          meaning
+              .apply(part)
+              .ifPresent(found.computeIfAbsent(part.station(), absent -> new ArrayList<>())::add);
+        }
+      }
+    }
+    return found;
   }
 
   public Renames renames() {

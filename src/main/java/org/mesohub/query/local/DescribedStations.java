@@ -176,6 +176,11 @@ public final class DescribedStations {
     return new DescribedStations(undated, ledger.asOf(commit), restricted);
   }
 
+  /** The stations after some further edits. */
+  public DescribedStations with(List<Edit> later) {
+    return new DescribedStations(undated, ledger.with(later), restricted);
+  }
+
   /** The keys under which a station may be described; its own spelling and current id come last. */
   private List<StationKey> spellings(StationKey key) {
     if (!wasRenamed(key)) {

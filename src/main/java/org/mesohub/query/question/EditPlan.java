@@ -1,5 +1,10 @@
 package org.mesohub.query.question;
 
+import org.mesohub.observation.station.Shift;
+import java.time.ZoneId;
+import java.util.Objects;
+import org.mesohub.observation.station.Approval;
+import org.mesohub.observation.QualifiedName;
 import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.Future;
@@ -101,7 +106,7 @@ public final class EditPlan {
     return request.dryRun() || !estimates.needsPut()
         ? Future.succeededFuture()
         : store
-            .edit(new StationEdits.Request(resolved, true, request.principal(), request.networks()))
+            .edit(request.of(resolved, true))
             .compose(checked -> estimates.put(cells));
   }
 
@@ -208,8 +213,11 @@ public final class EditPlan {
               throw invalid(problem);
             });
         resolved.add(oneSite ? atOneSite(edit, normalized(fields)) : edit.with(normalized(fields)));
+      } else if (edit.change().equals(Approval.IN_OWN_ZONE)) {
+        ZoneId zone = RuleDays.ownZone(edit.period(), Objects.requireNonNull(first(edit.station())));
+        resolved.add(ownReview(edit.with(Approval.note(zone.getId()))));
       } else {
-        resolved.add(edit);
+        resolved.add(edit.bindsPuts() ? ownReview(edit) : edit);
       }
     }
     Future<?> compared = renames.checkGauges(context);
@@ -238,6 +246,20 @@ public final class EditPlan {
     return compared
         .compose(before -> new RuleComparison(context, rules, hasPeers, warnings).run())
         .map(done -> resolved.addAll(rules.subList(asked, rules.size())));
+  }
+
+  /** Checks an approval or a shift. */
+  private Edit ownReview(Edit edit) {
+    if (QualifiedName.isQualified(edit.station().network())) {
+      throw invalid(
+          "%s is a partner's station; only its owner can approve or shift its rows"
+              .formatted(edit.station()));
+    }
+    if (Shift.of(edit).isEmpty() && edit.period().toMicros() > context.nowMicros()) {
+      throw invalid(
+          edit.station() + ": the period has not ended, so its rows may still arrive; approve it later");
+    }
+    return edit;
   }
 
   private Change.Rule withDays(Edit edit, Change.Rule rule) {
@@ -463,9 +485,7 @@ public final class EditPlan {
 
   private Future<StationEdits.Outcome> commit() {
     return store
-        .edit(
-            new StationEdits.Request(
-                resolved, request.dryRun(), request.principal(), request.networks()))
+        .edit(request.of(resolved, request.dryRun()))
         .map(done ->
             new StationEdits.Outcome(
                 done.commit(),

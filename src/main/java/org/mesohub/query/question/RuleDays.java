@@ -25,6 +25,15 @@ final class RuleDays {
     if (rule.isOfDays()) {
       return rule;
     }
+    ZoneId own = ownZone(period, station);
+    if (Assignment.isWholeDays(period, own)) {
+      return rule.inDaysOf(own.getId());
+    }
+    return Assignment.isWholeDays(period, UTC) ? rule.inDaysOf(UTC.getId()) : rule;
+  }
+
+  /** The zone of a station's days at the first bound of a period. */
+  static ZoneId ownZone(TimeRange period, StationInfo station) {
     long time =
         period.fromMicros() > TimeRange.TIME_MIN_MICROS
             ? period.fromMicros()
@@ -32,9 +41,6 @@ final class RuleDays {
     StationTimeline timeline =
         StationTimeline.of(station.history(), station.description(), station.places());
     ZoneId own = StationZones.of(StationZones.OWN, station.key(), timeline.at(time));
-    if (Assignment.isWholeDays(period, own)) {
-      return rule.inDaysOf(own.normalized().equals(ZoneOffset.UTC) ? UTC.getId() : own.getId());
-    }
-    return Assignment.isWholeDays(period, UTC) ? rule.inDaysOf(UTC.getId()) : rule;
+    return own.normalized().equals(ZoneOffset.UTC) ? UTC : own;
   }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.query.question;
 
+import org.mesohub.observation.TimeRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,7 @@ public final class StationResults {
 
   // A workbook.
   public final Map<StationKey, String> names = new TreeMap<>();
+  public final Map<StationKey, List<TimeRange>> finalPeriods = new TreeMap<>();
   public final SuspectTimes suspects = new SuspectTimes();
 
   /** The rows for a function of a table, in any order. Each batch has some of the columns. */
@@ -92,6 +94,7 @@ public final class StationResults {
     variables.addAll(other.variables);
     failures.addAll(other.failures);
     names.putAll(other.names);
+    finalPeriods.putAll(other.finalPeriods);
     other.suspects.spans().forEach(suspects::add);
     states.addAll(other.states);
     rows.addAll(other.rows);

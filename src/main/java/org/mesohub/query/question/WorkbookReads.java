@@ -1,5 +1,6 @@
 package org.mesohub.query.question;
 
+import org.mesohub.observation.station.Approval;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -66,11 +67,14 @@ final class WorkbookReads {
   }
 
   /**
-   * Adds the names, the suspect times and the unreviewed events of some stations. If the checks
+   * Adds the names, the final periods, the suspect times and the unreviewed events of some stations. If the checks
    * fail, it adds a notice instead.
    */
   Future<StationResults> describe(List<StationInfo> listed, StationResults into) {
-    listed.forEach(station -> into.names.put(station.key(), station.name()));
+    for (StationInfo station : listed) {
+      into.names.put(station.key(), station.name());
+      into.finalPeriods.put(station.key(), Approval.finalPeriods(station.history()));
+    }
     var done =
         new CompletableFuture<Void>().completeOnTimeout(null, CHECK_SECONDS_MAX, TimeUnit.SECONDS);
     closed.whenComplete((value, failure) -> done.complete(null));
@@ -116,6 +120,7 @@ final class WorkbookReads {
         request,
         described.names,
         isChecked ? findings.collect(Collectors.groupingBy(Finding::station)) : null,
-        described.suspects);
+        described.suspects,
+        described.finalPeriods);
   }
 }

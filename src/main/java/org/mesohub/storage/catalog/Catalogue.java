@@ -82,9 +82,13 @@ public final class Catalogue {
   }
 
   private static Transition execute(CatalogueState now, Entry entry) {
+    if (entry.hasHeededCommit() && now.edits().rebindsPutsAfter(entry.getHeededCommit())) {
+      return conflict(now, "approvals or shifts changed concurrently");
+    }
     return switch (entry.getCommandCase()) {
       case COMMIT_ROWS -> commitRows(now, entry.getCommitRows(), entry.getRecord());
       case COMMIT_EDITS -> commitRows(now, entry.getCommitEdits(), entry.getRecord());
+      case COMMIT_REVIEW -> commitRows(now, entry.getCommitReview(), entry.getRecord());
       case DELETE_ROWS -> RowDeletions.apply(now, entry.getDeleteRows());
       case DELETE_COPIES -> RowDeletions.apply(now, entry.getDeleteCopies());
       case RETRACT_COPIES -> RowDeletions.apply(now, entry.getRetractCopies());
@@ -166,10 +170,16 @@ public final class Catalogue {
       }
     }
     String moved = movedDay(state, command.getDaysList());
+    if (moved == null && command.hasMoved()) {
+      moved = RowDeletions.conflict(state, command.getMoved());
+    }
     if (moved != null) {
       return conflict(state, moved);
     }
     CatalogueState next = changes ? state.committed() : state;
+    if (command.hasMoved()) {
+      next = RowDeletions.withoutRows(next, command.getMoved());
+    }
     if (command.hasStations()) {
       next = next.withStationPages(ids(command.getStations().getPagesList()));
     }

@@ -24,6 +24,7 @@ final class CommitRecords {
     switch (entry.getCommandCase()) {
       case COMMIT_ROWS -> rows(record, entry.getCommitRows());
       case COMMIT_EDITS -> rows(record, entry.getCommitEdits());
+      case COMMIT_REVIEW -> rows(record, entry.getCommitReview());
       case DELETE_ROWS ->
           deletion(
               record.getKind() == Kind.REPLACE ? record : record.setKind(Kind.DELETE),

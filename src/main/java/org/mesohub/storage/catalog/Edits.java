@@ -1,5 +1,8 @@
 package org.mesohub.storage.catalog;
 
+import org.mesohub.observation.station.Shifts;
+import org.mesohub.observation.station.Approvals;
+import org.mesohub.observation.station.Change;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -25,7 +28,11 @@ public final class Edits {
   /** Of {@link #bytes}. Withdrawals are accepted beyond it. */
   public static final int BYTES_MAX = 32 << 20;
 
-  private record Index(Ledger ledger, Rules rules) {}
+  private record Index(Ledger ledger, Rules rules, Approvals approvals, Shifts shifts) {
+    Index(Ledger ledger, Rules rules) {
+      this(ledger, rules, new Approvals(ledger), new Shifts(ledger));
+    }
+  }
 
   private final List<EditBatch> batches;
   private final long bytes;
@@ -74,13 +81,35 @@ public final class Edits {
     return next;
   }
 
-  /** The inline edits, which include all rules, renames and withdrawals. */
+  /** The inline edits, which include all rules, approvals, shifts, renames and withdrawals. */
   public Ledger ledger() {
     return index().ledger;
   }
 
   public Rules rules() {
     return index().rules;
+  }
+
+  public Approvals approvals() {
+    return index().approvals;
+  }
+
+  public Shifts shifts() {
+    return index().shifts;
+  }
+
+  /**
+   * Whether the approvals or shifts may have changed after a commit. False until this cluster has
+   * made one, because only then is every member known to ask this.
+   */
+  public boolean rebindsPutsAfter(long commit) {
+    return commit() > commit
+        && batches.stream()
+            .filter(batch -> batch.stamp().commit() > commit)
+            .flatMap(batch -> batch.inline().stream())
+            .anyMatch(edit -> edit.bindsPuts() || edit.change() instanceof Change.Withdraw)
+        && batches.stream()
+            .anyMatch(batch -> Snapshots.levelOf(batch.inline()) >= Snapshots.WITH_APPROVALS);
   }
 
   /**

@@ -29,10 +29,7 @@ final class RowDeletions {
         return stopped;
       }
     }
-    String moved = Catalogue.movedDay(state, command.getDaysList());
-    if (moved == null) {
-      moved = newDay(state, command);
-    }
+    String moved = conflict(state, command);
     if (moved != null) {
       return Catalogue.conflict(state, moved);
     }
@@ -40,7 +37,33 @@ final class RowDeletions {
     // Another cluster's deletion is stored even without rows: they may still arrive by another
     // route.
     if (command.getDeleted() > 0 || !command.getTombstone().getAuthorCluster().isEmpty()) {
-      next = next.committed();
+      next = withoutRows(next.committed(), command);
+    }
+    TokenWindow tokens = next.tokens().expire(next.timeMicros());
+    if (command.hasToken()) {
+      tokens =
+          tokens.plus(
+              TokenRecord.newBuilder()
+                  .setToken(command.getToken())
+                  .setTimeUs(next.timeMicros())
+                  .setDeleted(command.getDeleted())
+                  .setOutcome(
+                      PutOutcome.newBuilder()
+                          .setCommit(command.getDeleted() > 0 ? next.commit() : 0))
+                  .build());
+    }
+    return Catalogue.done(next.withTokens(tokens));
+  }
+
+  /** Describes a day that has changed since the deletion was prepared; null if there is none. */
+  static @Nullable String conflict(CatalogueState state, DeleteRows command) {
+    String moved = Catalogue.movedDay(state, command.getDaysList());
+    return moved == null ? newDay(state, command) : moved;
+  }
+
+  /** Adds a deletion to the state's last commit. */
+  static CatalogueState withoutRows(CatalogueState state, DeleteRows command) {
+    CatalogueState next = state;
       for (Tombstone one : tombstones(command)) {
         next =
             next.withTombstones(next.tombstones().plus(Tombstones.fromProto(one, next.commit())));
@@ -62,22 +85,7 @@ final class RowDeletions {
                       emptied(old, day, command.getTombstone())));
         }
       }
-      next = next.withDays(days);
-    }
-    TokenWindow tokens = next.tokens().expire(next.timeMicros());
-    if (command.hasToken()) {
-      tokens =
-          tokens.plus(
-              TokenRecord.newBuilder()
-                  .setToken(command.getToken())
-                  .setTimeUs(next.timeMicros())
-                  .setDeleted(command.getDeleted())
-                  .setOutcome(
-                      PutOutcome.newBuilder()
-                          .setCommit(command.getDeleted() > 0 ? next.commit() : 0))
-                  .build());
-    }
-    return Catalogue.done(next.withTokens(tokens));
+    return next.withDays(days);
   }
 
   /** Networks that have no rows on a day any more, as far as deletions of whole days tell. */

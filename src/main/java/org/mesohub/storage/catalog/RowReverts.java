@@ -23,6 +23,9 @@ final class RowReverts {
       return Catalogue.conflict(state, conflict);
     }
     CatalogueState next = Catalogue.withRun(state.committed(), command.getRows());
+    if (command.getRows().hasEdits()) {
+      next = next.withEdits(command.getRows().getEdits());
+    }
     long commit = next.commit();
     TreePMap<Day, DayEntry> days = next.days();
     for (RevertedDay reverted : command.getDaysList()) {
@@ -68,6 +71,10 @@ final class RowReverts {
     if (state.retention().reversals().list().stream()
         .anyMatch(other -> other.getCommit() > command.getBasis())) {
       return "another revert was committed concurrently";
+    }
+    if (command.getRows().hasEdits()
+        && command.getRows().getEdits().getBasis() != state.edits().commit()) {
+      return "records or rules of stations changed concurrently";
     }
     if (command.getRows().hasBody()
         && command.getRows().getCondemnEpoch() != state.condemnEpoch()) {

@@ -29,7 +29,7 @@ public final class Snapshots {
    * What this release may use of the catalogue; a snapshot that uses more is refused. The levels
    * are listed in {@code docs/development/stored-formats.md}.
    */
-  public static final int FEATURE_LEVEL = 22;
+  public static final int FEATURE_LEVEL = 23;
 
   /** Level that every voter must know before a chunk says how its values were read. */
   public static final int WITH_MEANINGS = 19;
@@ -42,6 +42,9 @@ public final class Snapshots {
 
   /** Level that every voter must know before an edit is a drift or an estimate. */
   private static final int WITH_ESTIMATES = 22;
+
+  /** Level that every voter must know before this cluster makes an approval or a shift. */
+  public static final int WITH_APPROVALS = 23;
 
   // Every member reads these. A snapshot records them, so that no older release misreads it.
   private static final int WITHOUT_PARTS = 2;
@@ -154,10 +157,14 @@ public final class Snapshots {
 
   /** Level that a release must know to store some edits. */
   public static int levelOf(List<Edit> edits) {
-    return edits.stream()
-        .mapToInt(edit -> Math.max(edit.isPublic() ? WITH_PUBLIC_EDITS : 0, levelOf(edit.change())))
-        .max()
-        .orElse(WITH_EDITS);
+    return edits.stream().mapToInt(Snapshots::levelOf).max().orElse(WITH_EDITS);
+  }
+
+  /** To earlier releases, another cluster's approval or shift is a note. */
+  private static int levelOf(Edit edit) {
+    return edit.stamp().cluster().isEmpty() && edit.bindsPuts()
+        ? WITH_APPROVALS
+        : Math.max(edit.isPublic() ? WITH_PUBLIC_EDITS : 0, levelOf(edit.change()));
   }
 
   /** The same for one change. */

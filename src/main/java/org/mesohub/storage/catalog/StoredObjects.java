@@ -1,5 +1,7 @@
 package org.mesohub.storage.catalog;
 
+import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.proto.internal.v1.DeleteObject;
 import com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Day;
@@ -57,6 +59,20 @@ public record StoredObjects(
   /** Whether there never were any. */
   public boolean isNone() {
     return index == null && changes.isEmpty() && uploads.isEmpty();
+  }
+
+  /** The object of an id; null: there is none. Blocks. */
+  public @Nullable StoredObject find(ObjectIndex pages, String id) {
+    Change change = changes.get(id);
+    return change == null ? pages.find(index, id) : change.object();
+  }
+
+  /** The entry that deletes the object of an id. Blocks. */
+  public Entry.Builder deletion(ObjectIndex pages, String id) {
+    var command = DeleteObject.newBuilder().setId(id).setIndex(name(index));
+    StoredObject indexed = pages.find(index, id);
+    return Entry.newBuilder()
+        .setDeleteObject(indexed == null ? command : command.setIndexed(indexed.toProto()));
   }
 
   StoredObjects plus(StoredObject object) {

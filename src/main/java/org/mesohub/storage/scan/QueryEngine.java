@@ -76,6 +76,10 @@ public final class QueryEngine {
     this.summaries = summaries;
   }
 
+  public ChunkSource chunks() {
+    return scans.chunks();
+  }
+
   /** A view of this engine that reports the days and chunks of its scans. */
   public QueryEngine counting(ObjLongConsumer<ReadProfile.Count> counts) {
     return new QueryEngine(scans.counting(new ScanCounter(counts)), summaries);

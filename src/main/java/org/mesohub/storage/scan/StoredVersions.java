@@ -1,5 +1,9 @@
 package org.mesohub.storage.scan;
 
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.StationKey;
+import java.util.List;
+import org.mesohub.observation.StationSelector;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
@@ -35,6 +39,15 @@ public record StoredVersions(QueryEngine engine, CatalogueState at) {
   /** The versions of the keys of a selection, under the ids that they are stored with. */
   public VersionCursor of(Selection keys) {
     return engine.existing(at, engine.storedReads().allVersions(at, KeyScope.of(keys)));
+  }
+
+  /** The versions of a range under all ids that a station has had. */
+  public VersionCursor of(StationKey station, TimeRange range) {
+    return of(
+        Selection.ALL
+            .withStations(List.of(new StationSelector(station.network(), station.station())))
+            .withStoredIds(at.edits().ledger().renames())
+            .withRange(range));
   }
 
   public VersionCursor of(Day day, DayEntry entry) {

@@ -1,5 +1,6 @@
 package org.mesohub.storage.segment;
 
+import java.util.function.IntToLongFunction;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -121,6 +122,13 @@ public final class Batches {
         station,
         batch.timeMicros(),
         batch.columns());
+  }
+
+  /** The same rows at other times, which may leave them out of key order. */
+  public static ObservationBatch withTimes(ObservationBatch batch, IntToLongFunction ofRow) {
+    long[] times = IntStream.range(0, batch.rows()).mapToLong(ofRow).toArray();
+    return new ObservationBatch(
+        batch.rows(), batch.stations(), batch.station(), times, batch.columns());
   }
 
   /** The versions without columns that have no cell. */

@@ -1,5 +1,10 @@
 package org.mesohub.storage.segment;
 
+import java.util.ArrayList;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.ColumnVector;
+import java.util.stream.IntStream;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -138,6 +143,19 @@ public final class Chunk {
   /** Origins as encoded, placeholders not resolved. */
   public List<Origin> origins() {
     return header.origins;
+  }
+
+  /** Decodes all rows, with their origins as encoded. */
+  public VersionBatch versions() {
+    var parts = new ArrayList<ObservationBatch>();
+    IntStream.Builder origin = IntStream.builder();
+    for (Block block : blocks) {
+      List<ColumnVector> cells = IntStream.range(0, columns().size()).mapToObj(block::column).toList();
+      parts.add(
+          new ObservationBatch(block.rows(), stations(), block.station(), block.timeMicros(), cells));
+      Arrays.stream(block.origin(), 0, block.rows()).forEach(origin);
+    }
+    return new VersionBatch(Sorter.concat(parts), origins(), origin.build().toArray());
   }
 
   public int blocks() {

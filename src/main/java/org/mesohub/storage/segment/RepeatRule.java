@@ -98,7 +98,7 @@ record RepeatRule(RowHistory history, UnaryOperator<String> names) {
         .toList();
   }
 
-  private static boolean isPathOf(String one, String other) {
+  static boolean isPathOf(String one, String other) {
     return endsWithName(one, other) || endsWithName(other, one);
   }
 

@@ -1,5 +1,7 @@
 package org.mesohub.storage.segment;
 
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -57,6 +59,11 @@ public final class RevertDiff {
         @Nullable VersionBatch written, boolean hides, Counts counts, Set<String> networks) {
       this(written, hides, counts, networks, counts.restored - counts.removed);
     }
+  }
+
+  /** Takes a cell that readers will see from another version, or no longer. */
+  public interface ChangedCells {
+    void accept(ObservationBatch rows, int row, Column column);
   }
 
   private final List<Tombstone> physical;
@@ -139,7 +146,11 @@ public final class RevertDiff {
   }
 
   /** For each row that keeps repeated cells, passes the sources of those puts to {@code kept}. */
-  public Result apply(VersionBatch stored, List<Tombstone> added, Consumer<Set<String>> kept) {
+  public Result apply(
+      VersionBatch stored,
+      List<Tombstone> added,
+      Consumer<Set<String>> kept,
+      ChangedCells changed) {
     RepeatedCells views = views(stored);
     VersionBatch batch = views.batch;
     Set<String> networks = new HashSet<>();
@@ -175,6 +186,10 @@ public final class RevertDiff {
                     && now != VersionView.NONE
                     && views.storedCell(c, picks[old]) == views.storedCell(c, picks[now]));
         same &= stays;
+        if (!stays) {
+          changed.accept(
+              some.rows(), old == VersionView.NONE ? now : old, some.rows().columns().get(c).column());
+        }
         if (stays && old != now && views.isImplied(picks[now]) && !views.after.get(picks[old])) {
           sources.add(some.originAt(now).source());
         }

@@ -1,5 +1,6 @@
 package org.mesohub.storage.segment;
 
+import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -81,6 +82,30 @@ public final class RowHistory {
             one.isDeleted
                 || one.origin.meanings().hasCurated()
                 || (versions.size() + reverted.size() > 1 && !one.origin.source().equals(source)));
+  }
+
+  /** Whether the row exists, and some source has given it each value of another row. */
+  public boolean has(VersionBatch other, int row) {
+    return versions.stream().anyMatch(one -> !one.isDeleted)
+        && other.rows().columns().stream()
+            .filter(cells -> cells.isPresent(row))
+            .map(cells -> new StatedCell(other.originAt(row), cells, row, false))
+            .allMatch(cell ->
+                stored(cell.column()).stream()
+                    .anyMatch(one -> !one.isDeleted() && cell.repeats(one)));
+  }
+
+  /**
+   * Whether the source of an origin has a version that is not deleted.
+   *
+   * @param names gives a source the name that its sender gave it
+   */
+  public boolean hasSource(Origin origin, UnaryOperator<String> names) {
+    String name = names.apply(origin.source());
+    return versions.stream()
+        .filter(one -> !one.isDeleted)
+        .map(one -> names.apply(one.origin.source()))
+        .anyMatch(own -> own.equals(name) || RepeatRule.isPathOf(own, name));
   }
 
   /** Whether the row was stored, and all of it is deleted. */

@@ -31,6 +31,13 @@ public final class Sorter {
         order == null ? identity(sorted.rows()) : order);
   }
 
+  /** Sorts versions; those of a key keep their order. */
+  public static VersionBatch sort(VersionBatch versions) {
+    Sorted sorted = sort(versions.rows(), Origin.local("", ""));
+    int[] origin = ColumnGather.ints(versions.origin(), sorted.inputRow, sorted.inputRow.length);
+    return new VersionBatch(sorted.batch.rows(), versions.origins(), origin);
+  }
+
   /** Sorts the {@link #concat} of batches, and copies their cells only once. */
   public static Sorted sort(List<ObservationBatch> batches, Origin origin) {
     if (batches.size() == 1) {

@@ -1,5 +1,8 @@
 package org.mesohub.storage.segment;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.List;
 import org.mesohub.observation.ObservationBatch;
 
@@ -14,6 +17,22 @@ import org.mesohub.observation.ObservationBatch;
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record VersionBatch(ObservationBatch rows, List<Origin> origins, int[] origin) {
+  /** Rows with a table of their distinct origins. */
+  public static VersionBatch of(ObservationBatch rows, IntFunction<Origin> ofRow) {
+    Map<Origin, Integer> table = new LinkedHashMap<>();
+    var index = new int[rows.rows()];
+    Origin previous = null;
+    for (int row = 0; row < index.length; row++) {
+      Origin origin = ofRow.apply(row);
+      index[row] =
+          origin.equals(previous)
+              ? index[row - 1]
+              : table.computeIfAbsent(origin, o -> table.size());
+      previous = origin;
+    }
+    return new VersionBatch(rows, List.copyOf(table.keySet()), index);
+  }
+
   public Origin originAt(int row) {
     return origins.get(origin[row]);
   }

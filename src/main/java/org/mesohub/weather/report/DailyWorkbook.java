@@ -1,5 +1,6 @@
 package org.mesohub.weather.report;
 
+import org.mesohub.observation.station.Approval;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -37,7 +38,7 @@ public final class DailyWorkbook {
 
   private static final List<String> FIGURES = List.of("High", "Low", "Rain");
   private static final int RAIN = 2;
-  private static final int[] WIDTHS = {38, 12, 11, 11, 11, 44, 22};
+  private static final int[] WIDTHS = {38, 12, 11, 11, 11, 44, 22, 12};
 
   /** Excel has no dates before 1900, and takes that year for a leap year. */
   private static final String DATE_MIN = "1900-03-01";
@@ -50,6 +51,7 @@ public final class DailyWorkbook {
       *|Incomplete day: the true high or rain may be higher, and the true low lower.
       ?|Unreviewed: automatic checks suggest a faulty sensor, and nobody has looked at it yet. Doubtful: a step of the rain gauge may be rain or a fault. Suspect: somebody has flagged a value of the day as doubtful. Not checked: see the notice above.
       T|Trace: too little rain to measure.
+      Status|Final: the owner has approved the whole day, and its values no longer change. Provisional: they may still change.
       Quality|Impossible values and those flagged as bad are left out.
       """;
 
@@ -73,6 +75,7 @@ public final class DailyWorkbook {
   private final @Nullable Map<StationKey, List<Finding>> findings;
   private final Map<String, Integer> nameCounts = new HashMap<>();
   private final SuspectTimes suspects;
+  private final Map<StationKey, List<TimeRange>> finalPeriods;
   private int row;
   private boolean hasAdjusted;
   private boolean hasEstimates;
@@ -87,7 +90,9 @@ public final class DailyWorkbook {
       IndexRequest request,
       Map<StationKey, String> names,
       @Nullable Map<StationKey, List<Finding>> findings,
-      SuspectTimes suspects) {
+      SuspectTimes suspects,
+      Map<StationKey, List<TimeRange>> finalPeriods) {
+    this.finalPeriods = finalPeriods;
     this.request = request;
     this.units = request.columns().stream().map(one -> UnitSymbols.of(one.unit())).toList();
     this.names = names;
@@ -96,7 +101,7 @@ public final class DailyWorkbook {
     names
         .keySet()
         .forEach(key -> nameCounts.merge(name(key).toLowerCase(Locale.ROOT), 1, Integer::sum));
-    String heading = "Station,Date,High (%s),Low (%s),Rain (%s),Note,Station id";
+    String heading = "Station,Date,High (%s),Low (%s),Rain (%s),Note,Station id,Status";
     heading(days, WIDTHS, heading.formatted(units.toArray()).split(","));
   }
 
@@ -158,6 +163,8 @@ public final class DailyWorkbook {
       days.inlineString(row, 5, String.join("; ", notes));
     }
     days.inlineString(row, 6, day.station().toString());
+    boolean isFinal = Approval.isFinal(finalPeriods.getOrDefault(day.station(), List.of()), day.range());
+    days.inlineString(row, 7, isFinal ? Approval.FINAL : Approval.PROVISIONAL);
   }
 
   /** The cell stays a number. Its format has the symbols, and the note has their words. */

@@ -1,5 +1,7 @@
 package org.mesohub.weather.report;
 
+import org.mesohub.observation.station.Approval;
+import org.mesohub.observation.station.RecordHistory;
 import static java.util.function.Predicate.not;
 
 import java.math.BigDecimal;
@@ -46,6 +48,10 @@ import org.mesohub.weather.statistics.index.BasePeriod;
 final class ReportText {
   private static final int SOURCES_MAX = 4;
   private static final int RULES_MAX = 100;
+
+  /** The author of edits at a node that requires no token. */
+  private static final String ANONYMOUS = "anonymous";
+
   private static final Set<String> EXPLAINING =
       Set.of("Symbols", "Days", "Normals", "Records", "Quality");
 
@@ -119,9 +125,37 @@ final class ReportText {
                 " · ",
                 network.title().isEmpty() ? site.networkName() : network.title(),
                 network.institution(),
-                network.contact()))
+                network.contact()),
+            status())
         .filter(not(String::isEmpty))
         .toList();
+  }
+
+  /** Whether the period is final, and who has approved it. */
+  private String status() {
+    RecordHistory history = provenance.site().timeline().history();
+    String approved =
+        Approval.in(history).stream()
+            .map(Approval::edit)
+            .filter(this::isInPeriod)
+            .max(Edit.ORDER)
+            .map(last ->
+                joined(
+                    " by ",
+                    "approved on " + DATE.format(local(last.stamp().timeMicros())),
+                    last.stamp().author().equals(ANONYMOUS) ? "" : last.stamp().author()))
+            .orElse("");
+    List<TimeRange> periods = Approval.finalPeriods(history);
+    if (Approval.isFinal(periods, whole.range())) {
+      return "Final: " + approved;
+    }
+    return periods.stream()
+        .map(period -> period.intersect(whole.range()))
+        .filter(not(TimeRange::isEmpty))
+        .map(part -> "from " + time(part.fromMicros()) + " until " + time(part.toMicros()))
+        .reduce((earlier, later) -> earlier + " and " + later)
+        .map(parts -> "Provisional, but final " + parts + ": " + approved)
+        .orElse("Provisional: not approved");
   }
 
   /** The moves in the period. One at midnight UTC was entered as a date. */

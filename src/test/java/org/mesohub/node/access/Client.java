@@ -54,6 +54,13 @@ public record Client(int port, String token, List<String> options) {
     return result.out;
   }
 
+  /** As {@link #ok}, with the warnings. */
+  public String said(String command, String input) {
+    Result result = run(command, input);
+    assertThat(result.code).as("%s: %s", command, result).isZero();
+    return result.out + result.err;
+  }
+
   public String refused(String command, String input) {
     Result result = run(command, input);
     assertThat(result.code).as("%s: %s", command, result).isNotZero();

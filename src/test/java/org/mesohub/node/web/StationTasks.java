@@ -31,6 +31,18 @@ record StationTasks(ManagedNode node) {
       user.fill("Drifts to (optional)", "-2").fill("Reason", "Ageing").sees("values");
       user.press("Save adjustment").press("Save anyway").sees("by 0 drifting to −2 °C");
       user.in("2022-12-31 13:00").sees("28.6");
+
+      user.manage("Correct the clock").fill("From", "2022-12-31T13:00");
+      user.fill("To, included", "2022-12-31T13:00").fill("Move by (minutes)", "-60");
+      user.press("Preview").sees("would overwrite").fill("Move by (minutes)", "-10");
+      user.press("Preview").sees("Moves 1 row").look("shift").press("Move the rows");
+      user.sees("Rows moved by −10 min", "2022-12-31 12:50");
+
+      user.manage("Approve").fill("First day", "2022-12-31").fill("Last day", "2022-12-31");
+      user.look("approve").press("Approve").sees("These days are final", "Approved as final");
+      user.manage("Estimate").fill("Date", "2022-12-31").fill("Time (optional)", "16:00");
+      user.fill("Value", "20").fill("Reason", "Late").press("Save").sees("is final from");
+      user.press("Cancel").manage("Rows set aside").sees("No rows of this station are set aside");
     }
   }
 

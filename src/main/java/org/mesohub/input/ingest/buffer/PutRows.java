@@ -104,8 +104,17 @@ public sealed interface PutRows extends AutoCloseable {
     }
   }
 
-  /** Rows of other clusters with their origins, in key order, several of a key allowed. */
-  record Stamped(VersionBatch batch) implements PutRows {}
+  /**
+   * Rows with their origins, in key order.
+   *
+   * @param wereAside whether a put had set them aside. Otherwise they are of other clusters, and
+   *     several may have one key.
+   */
+  record Stamped(VersionBatch batch, boolean wereAside) implements PutRows {
+    public Stamped(VersionBatch batch) {
+      this(batch, false);
+    }
+  }
 
   /**
    * Rows spilled to disk.

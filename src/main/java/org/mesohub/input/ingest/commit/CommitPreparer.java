@@ -1,5 +1,9 @@
 package org.mesohub.input.ingest.commit;
 
+import org.mesohub.storage.catalog.ObjectIndex;
+import java.util.BitSet;
+import org.mesohub.storage.segment.Batches;
+import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -137,6 +141,10 @@ public final class CommitPreparer {
             engine, e -> LOG.warn("the cached key index is unreadable and is discarded", e));
   }
 
+  ObjectIndex objectIndex() {
+    return new ObjectIndex(engine.chunks()::page);
+  }
+
   /** Whether a day's key index is being loaded in the background. */
   boolean isLoadingIndex() {
     return indexLoader.isBusy();
@@ -201,7 +209,8 @@ public final class CommitPreparer {
       CatalogueState basis, PutRows rows, PutSource source, boolean dryRun) {
     var preparation = new Preparation(basis, List.of(source), dryRun, rows.withdrawals());
     if (rows instanceof PutRows.Stamped stamped) {
-      return preparation.run(p -> p.addStamped(stamped.batch()));
+      return preparation.run(
+          stamped.wereAside() ? p -> p.addAside(stamped.batch()) : p -> p.addStamped(stamped.batch()));
     }
     if (rows instanceof PutRows.Sorted sorted) {
       return preparation.run(p -> p.addSorted(sorted.batch().rows(), sorted.found()));
@@ -240,6 +249,7 @@ public final class CommitPreparer {
       deltas.add(delta.toBuilder().setBasis(version).build());
     }
     if (!leases.keptBetween(basis.condemnEpoch(), current.condemnEpoch())
+        || current.edits().rebindsPutsAfter(basis.commit())
         || current.mayHaveDeleted(basis.commit(), changed.stream())) {
       return null;
     }
@@ -335,6 +345,9 @@ public final class CommitPreparer {
     private CommitRecord shares = CommitRecord.getDefaultInstance();
     private @Nullable List<StationKey> stations;
     private final CorrectedSummaries summaries;
+    private final FormerTimes formerTimes;
+    private final AsideRows aside;
+    private boolean leavesOutRows;
 
     /** Whether an earlier pass over the same rows has found the {@link #summaries}. */
     private final boolean writesSummaries;
@@ -369,6 +382,8 @@ public final class CommitPreparer {
       Arrays.fill(conflicts, Conflicts.NONE);
       this.repeats = new RepeatRecorder(puts, licences.get());
       this.upload = dryRun ? null : new RunUpload(store, leases, catalogue, encoders);
+      this.formerTimes = new FormerTimes(new StoredVersions(engine, basis));
+      this.aside = new AsideRows(basis, upload, nowMicros);
     }
 
     /** Runs one of the {@code add} methods and finishes; a failure releases the leases. */
@@ -406,10 +421,13 @@ public final class CommitPreparer {
 
     /**
      * Whether a spilled chunk can be stored unread: its days are new, its origin is right, and no
-     * adjustment calls for a check of its values.
+     * adjustment, approval or shift calls for a look at its values.
      */
     private boolean isReusable(ChunkSummary chunk, PutSource source) {
+      var times = new TimeRange(chunk.timeMinMicros(), chunk.timeMaxMicros() + 1);
       return source.byRow() == null
+          && basis.edits().approvals().all().allMatch(one -> one.reach().intersect(times).isEmpty())
+          && basis.edits().shifts().all().noneMatch(one -> one.edit().overlaps(times))
           && basis
               .daysBetween(Day.of(chunk.timeMinMicros()), Day.of(chunk.timeMaxMicros()))
               .isEmpty()
@@ -418,7 +436,7 @@ public final class CommitPreparer {
               .rules()
               .adjustments()
               .select(
-                  new TimeRange(chunk.timeMinMicros(), chunk.timeMaxMicros() + 1),
+                  times,
                   List.of(),
                   Set.copyOf(chunk.networks()))
               .isEmpty()
@@ -468,6 +486,7 @@ public final class CommitPreparer {
           revised == null
                   && withdrawals.reports() == null
                   && !repeated.isDisputed()
+                  && !leavesOutRows
                   && !writesSummaries
               ? found.with(incoming)
               : null;
@@ -499,6 +518,12 @@ public final class CommitPreparer {
       }
     }
 
+    void addAside(VersionBatch incoming) {
+      int[] putOf = new int[incoming.rows().rows()];
+      keys.add(incoming.rows());
+      applyDiff(incoming.rows(), finalDiff(compared(incoming, putOf)), putOf);
+    }
+
     void addStamped(VersionBatch incoming) {
       ObservationBatch rows = incoming.rows();
       days.incoming(rows);
@@ -523,42 +548,62 @@ public final class CommitPreparer {
     }
 
     /**
-     * Returns the final diff, allowing for revised rows, overridden cells and sources that repeat
-     * themselves, and records the stored cells that it confirms.
+     * Returns the final diff, allowing for revised rows, overridden cells, shifts, sources that
+     * repeat themselves and final periods, and records the stored cells that it confirms.
      */
     private PutChanges finalDiff(
         VersionBatch incoming, @Nullable VersionBatch revised, int[] putOf, PutChanges plain) {
-      VersionBatch rows = revised == null ? incoming : revised;
-      PutChanges diff =
-          overriding(rows, putOf, revised == null ? plain : diff(rows, putOf, stored(rows.rows())));
-      VersionBatch changed = diff.changed();
-      if (changed != null) {
-        SourceRepeats found =
-            repeated.find(
-                rows,
-                putOf,
-                changed.rows(),
-                row -> !diff.created()[row],
-                put -> sources.get(put).undoes());
-        found.counts().forEach((put, counts) -> tallies[put] = tallies[put].plus(counts));
-        if (found.omitsAny()) {
-          return diffWithout(found, putOf).extendingAtMost(plain);
-        }
-      }
-      repeats.add(rows, putOf, diff);
-      return diff.extendingAtMost(plain);
+      ComparedRows all =
+          revised == null
+              ? new ComparedRows(incoming, putOf, overriding(incoming, putOf, plain))
+              : compared(revised, putOf);
+      return finalDiff(without(all, formerTimes.take(all, aside::add))).extendingAtMost(plain);
     }
 
-    private PutChanges diffWithout(SourceRepeats found, int[] putOfAll) {
-      VersionBatch rows = found.rows();
-      int[] putOf = Arrays.stream(found.keptRows()).map(row -> putOfAll[row]).toArray();
-      if (putOf.length == 0) {
-        return new PutChanges(
-            null, new boolean[0], Collections.nCopies(tallies.length, new PutCounts(0, 0, 0)));
+    private PutChanges finalDiff(ComparedRows rightTimes) {
+      ComparedRows news = withoutRepeats(rightTimes);
+      ComparedRows left = without(news, aside.takeFinal(news));
+      repeats.add(left.rows(), left.putOf(), left.diff());
+      return left.diff();
+    }
+
+    private ComparedRows withoutRepeats(ComparedRows all) {
+      VersionBatch changed = all.diff().changed();
+      if (changed == null) {
+        return all;
       }
-      PutChanges diff = overriding(rows, putOf, diff(rows, putOf, stored(rows.rows())));
-      repeats.add(rows, putOf, diff);
-      return diff;
+      SourceRepeats found =
+          repeated.find(
+              all.rows(),
+              all.putOf(),
+              changed.rows(),
+              row -> !all.diff().created()[row],
+              put -> sources.get(put).undoes());
+      found.counts().forEach((put, counts) -> tallies[put] = tallies[put].plus(counts));
+      return found.omitsAny() ? compared(found.rows(), putsOf(all, found.keptRows())) : all;
+    }
+
+    private ComparedRows without(ComparedRows all, BitSet taken) {
+      if (taken.isEmpty()) {
+        return all;
+      }
+      leavesOutRows = true;
+      int[] kept = IntStream.range(0, all.putOf().length).filter(row -> !taken.get(row)).toArray();
+      return compared(Batches.gather(all.rows(), kept, kept.length), putsOf(all, kept));
+    }
+
+    private static int[] putsOf(ComparedRows all, int[] rows) {
+      return Arrays.stream(rows).map(row -> all.putOf()[row]).toArray();
+    }
+
+    private ComparedRows compared(VersionBatch rows, int[] putOf) {
+      return new ComparedRows(
+          rows,
+          putOf,
+          putOf.length == 0
+              ? new PutChanges(
+                  null, new boolean[0], Collections.nCopies(tallies.length, new PutCounts(0, 0, 0)))
+              : overriding(rows, putOf, diff(rows, putOf, stored(rows.rows()))));
     }
 
     private PutChanges overriding(VersionBatch rows, int[] putOf, PutChanges own) {
@@ -659,6 +704,11 @@ public final class CommitPreparer {
 
     private PreparedCommit finish() {
       RunRef.Body body = upload == null ? null : upload.finish(inlineBytesMax());
+      if (upload != null && !aside.objects().isEmpty()) {
+        upload.settle();
+      }
+      formerTimes.report(tallies);
+      aside.report((notice, put) -> tallies[put] = tallies[put].with(notice));
       return new PreparedCommit(
           basis,
           body,
@@ -671,7 +721,8 @@ public final class CommitPreparer {
           upload,
           shares,
           repeats.finish(),
-          List.of(conflicts));
+          List.of(conflicts),
+          aside.objects());
     }
 
     /**

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.commit;
 
+import org.mesohub.storage.catalog.StoredObject;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -34,6 +35,7 @@ import org.mesohub.storage.segment.VersionBatch;
  * @param shares see {@link PutShares}
  * @param repeats the stored cells that each put repeats
  * @param conflicts the contradictory rows within each put
+ * @param aside the rows that are set aside, whose chunks are stored
  */
 public record PreparedCommit(
     CatalogueState basis,
@@ -47,12 +49,13 @@ public record PreparedCommit(
     @Nullable RunUpload upload,
     CommitRecord shares,
     List<RepeatRecorder.Recorded> repeats,
-    List<Conflicts> conflicts) {
+    List<Conflicts> conflicts,
+    List<StoredObject> aside) {
   /** Returns this commit rebased on a state against which it has been validated. */
   PreparedCommit at(CatalogueState state, List<DayDelta> deltas) {
     return new PreparedCommit(
         state, body, deltas, networks, tallies, keys, stations, compared, upload, shares, repeats,
-        conflicts);
+        conflicts, aside);
   }
 
   /**
@@ -62,7 +65,7 @@ public record PreparedCommit(
   public PreparedCommit outdated() {
     return new PreparedCommit(
         basis, body, days, networks, tallies, keys, stations, null, upload, shares, repeats,
-        conflicts);
+        conflicts, aside);
   }
 
   /**
@@ -94,7 +97,8 @@ public record PreparedCommit(
         upload,
         shares,
         repeats,
-        conflicts);
+        conflicts,
+        aside);
   }
 
   /** Releases the chunk leases. Call it once the commit is applied or abandoned. */

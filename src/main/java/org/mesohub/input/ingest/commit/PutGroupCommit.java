@@ -1,5 +1,7 @@
 package org.mesohub.input.ingest.commit;
 
+import org.mesohub.storage.catalog.StoredObject;
+import org.mesohub.storage.catalog.AsideObjects;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -257,6 +259,12 @@ public final class PutGroupCommit {
 
   /** Completes the jobs if their entry is applied. */
   private Applied submit(List<PutJob> jobs, PreparedCommit prepared, List<Repeats> repeated) {
+    for (StoredObject rows : prepared.aside()) {
+      Applied kept = setAside(rows, jobs, prepared);
+      if (kept != null && (kept.hasConflict() || kept.hasRefused())) {
+        return kept;
+      }
+    }
     // Even a no-op confirms leadership: a deposed leader may have diffed against stale rows.
     Entry.Builder entry = entry(jobs, prepared);
     entry.getRecordBuilder().addAllRepeats(repeated);
@@ -272,6 +280,15 @@ public final class PutGroupCommit {
       }
     }
     return applied;
+  }
+
+  /** Precedes the commit of the other rows, so that no acknowledged put lacks them. */
+  private @Nullable Applied setAside(
+      StoredObject rows, List<PutJob> jobs, PreparedCommit prepared) {
+    return new AsideObjects(catalogue.state(), preparer.objectIndex())
+        .addition(rows, prepared.basis().condemnEpoch())
+        .map(entry -> catalogue.propose(entry.setRecord(PutOutcomes.record(jobs.get(0).info()))))
+        .orElse(null);
   }
 
   /**
@@ -365,6 +382,7 @@ public final class PutGroupCommit {
     }
     return Entry.newBuilder()
         .setCommitRows(command)
+        .setHeededCommit(prepared.basis().commit())
         .setRecord(PutOutcomes.record(jobs, prepared.shares()));
   }
 

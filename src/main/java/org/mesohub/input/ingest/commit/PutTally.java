@@ -77,16 +77,19 @@ public record PutTally(
   }
 
   PutTally warned(Notice warning) {
-    return remarks.contains(warning) || remarks.size() >= REMARKS_MAX
-        ? this
-        : new PutTally(
-            stored,
-            unchanged,
-            corrected,
-            future,
-            adjusted,
-            repeated,
-            Stream.concat(remarks.stream(), Stream.of(warning)).toList());
+    return remarks.contains(warning) || remarks.size() >= REMARKS_MAX ? this : with(warning);
+  }
+
+  /** Returns this tally with a notice that must not be left out. */
+  PutTally with(Notice notice) {
+    return new PutTally(
+        stored,
+        unchanged,
+        corrected,
+        future,
+        adjusted,
+        repeated,
+        Stream.concat(remarks.stream(), Stream.of(notice)).toList());
   }
 
   /** Returns this tally with the earlier counts of some rows replaced by their new counts. */

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.commit;
 
+import org.mesohub.observation.Wording;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,6 +142,6 @@ public final class RepeatedValues {
   private static Stream<Notice> notice(PutCode code, long count, String thing) {
     return count == 0
         ? Stream.empty()
-        : Stream.of(code.of(count + " " + thing + (count == 1 ? "" : "s")));
+        : Stream.of(code.of(Wording.count(count, thing)));
   }
 }

@@ -31,7 +31,7 @@ final class RowOrigins {
     if (lookups.length == 1 && lookups[0] == null) {
       return new VersionBatch(rows, List.of(puts.get(0).origin()), new int[rows.rows()]);
     }
-    return withOrigins(
+    return VersionBatch.of(
         rows,
         row -> {
           Origin origin = puts.get(putOf[row]).origin();
@@ -50,7 +50,7 @@ final class RowOrigins {
     int[] station = rows.rows().station();
     var ofStation = new Origin[rows.rows().stations().size()];
     var madeOf = new int[ofStation.length];
-    return withOrigins(
+    return VersionBatch.of(
         rows.rows(),
         row -> {
           Origin put = rows.originAt(row);
@@ -64,21 +64,5 @@ final class RowOrigins {
           }
           return ofStation[station[row]];
         });
-  }
-
-  /** Rows with a table of their distinct origins. */
-  private static VersionBatch withOrigins(ObservationBatch rows, IntFunction<Origin> ofRow) {
-    Map<Origin, Integer> table = new LinkedHashMap<>();
-    var index = new int[rows.rows()];
-    Origin previous = null;
-    for (int row = 0; row < index.length; row++) {
-      Origin origin = ofRow.apply(row);
-      index[row] =
-          origin.equals(previous)
-              ? index[row - 1]
-              : table.computeIfAbsent(origin, o -> table.size());
-      previous = origin;
-    }
-    return new VersionBatch(rows, List.copyOf(table.keySet()), index);
   }
 }

@@ -60,9 +60,10 @@ public record SourceCleanup(
    * What a replacement has to remove.
    *
    * @param dropped the stations that lose rows and are not in the input
+   * @param finalRows the rows that stay as they are, because their period is final
    */
   public record Survey(
-      OwnPuts puts, long deletedRows, long correctedRows, Set<StationKey> dropped) {
+      OwnPuts puts, long deletedRows, long correctedRows, Set<StationKey> dropped, long finalRows) {
     public boolean isEmpty() {
       return deletedRows + correctedRows == 0;
     }
@@ -127,10 +128,14 @@ public record SourceCleanup(
     var stored = new StoredVersions(engine, state);
     var ranges = new DeletionRanges(TOMBSTONES_MAX, SELECTORS_MAX);
     var corrected = new DayTally();
+    var spared = new SparedRows(state.edits().approvals());
+    // The input cannot say which of its rows a shift has moved.
+    Set<Long> shifts =
+        state.edits().shifts().all().map(one -> one.edit().stamp().commit()).collect(Collectors.toSet());
     try (VersionCursor windows = input.windows(Origin.local(source, ""))) {
       var removal =
           new SourceRemoval(source, Long.MAX_VALUE, windows, stored.rank(), puts::hasNetwork)
-              .withCommits(puts::hasCommit)
+              .withCommits(commit -> puts.hasCommit(commit) && !shifts.contains(commit))
               .withRenamed(state.edits().ledger().renames().renamed());
       for (Map.Entry<Day, DayEntry> entry : state.days().entrySet()) {
         Day day = entry.getKey();
@@ -140,7 +145,7 @@ public record SourceCleanup(
         }
         try (VersionCursor versions = stored.of(day, entry.getValue())) {
           for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
-            VersionBatch corrections = removal.next(batch, ranges);
+            VersionBatch corrections = spared.next(removal, batch, ranges);
             if (corrections != null && upload != null) {
               corrected.changed(corrections.rows(), new boolean[corrections.rows().rows()]);
               upload.add(corrections);
@@ -160,7 +165,14 @@ public record SourceCleanup(
               .filter(station -> !puts.isInFile(station))
               .collect(Collectors.toSet());
       return new Plan(
-          new Survey(puts, ranges.rows(), removal.correctedRows(), dropped), corrected, deleted);
+          new Survey(
+              puts,
+              ranges.rows(),
+              removal.correctedRows() - spared.corrections,
+              dropped,
+              spared.corrections + spared.deletions),
+          corrected,
+          deleted);
     }
   }
 
@@ -225,7 +237,7 @@ public record SourceCleanup(
                       .setId(put.putId())
                       .setReading(put.reading())
                       .setCorrected(corrected)));
-      Applied applied = catalogue.propose(entry);
+      Applied applied = catalogue.propose(entry.setHeededCommit(basis.commit()));
       if (applied.hasRefused()) {
         throw new ApiException(
             ApiException.Reason.valueOf(applied.getRefused().getReason()),

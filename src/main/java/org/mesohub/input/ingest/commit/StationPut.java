@@ -46,6 +46,12 @@ public record StationPut(EditWriter writer, RejectStore rejects) {
               + IngestLimits.STATIONS_MAX
               + "; nothing was stored: put a list of fewer stations");
     }
+    List<Edit> batch =
+        EditWriter.batch(
+            diff.edits(),
+            read.options().principal(),
+            read.options().source().isEmpty() ? Stamp.UNNAMED : read.options().source());
+    writer.requireOpen(state, batch);
     PutInfo info = read.with(diff.warnings());
     var tally = new PutTally(diff.stored(), diff.unchanged(), diff.corrected(), 0);
     if (!rejectsStored.getAndSet(true)) {
@@ -62,15 +68,11 @@ public record StationPut(EditWriter writer, RejectStore rejects) {
                   || writer.propose(upload -> Entry.newBuilder().setCommitRows(command)) != null);
       return done ? PutOutcomes.of(info, tally, 0) : null;
     }
-    String source = info.options().source();
     CommitRecord.Builder record = PutOutcomes.record(info).setKind(CommitRecord.Kind.STATIONS);
     Done done =
         writer.commit(
             state,
-            EditWriter.batch(
-                diff.edits(),
-                info.options().principal(),
-                source.isEmpty() ? Stamp.UNNAMED : source),
+            batch,
             diff.shortened(ListDiff.surplusMax(state.edits())),
             command,
             record);

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.sensor;
 
+import org.mesohub.input.ingest.FinalPeriods;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,6 +138,7 @@ public record ValueCorrector(
         throw refusal(move.collision);
       }
       var rules = new FollowingRules(state, move, job.period);
+      writer.requireOpen(state, rules.edits);
       RunRef.Body body = upload.finish(0);
       if (body == null) {
         return result(state, move, rules, 0);
@@ -155,7 +157,11 @@ public record ValueCorrector(
               .addPuts(RecordedPut.newBuilder().setId(putId).setCorrected(rows.get()));
       Done done =
           rules.edits.isEmpty()
-              ? writer.propose(pages -> Entry.newBuilder().setCommitRows(command).setRecord(record))
+              ? writer.propose(pages ->
+                  Entry.newBuilder()
+                      .setCommitRows(command)
+                      .setRecord(record)
+                      .setHeededCommit(state.commit()))
               : writer.commit(
                   state, EditWriter.batch(rules.edits, principal, ""), Map.of(), command, record);
       return done == null ? null : result(state, move, rules, done.getCommit());
@@ -183,6 +189,7 @@ public record ValueCorrector(
           for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
             VersionBatch moved = move.next(batch);
             if (moved != null) {
+              FinalPeriods.requireOpen(state, moved.rows());
               sink.accept(moved);
             }
           }

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.session;
 
+import org.mesohub.observation.Wording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -166,6 +167,9 @@ public record ReplacingPut(
           Notice.note(
               "replaced source %s: deleted %d %s and withdrew cells of %d %s"
                   .formatted(options.source(), deleted, noun(deleted), changed, noun(changed))));
+    }
+    if (survey.finalRows() > 0) {
+      notices.add(PutCode.FINAL_ROWS_KEPT.of(Wording.count(survey.finalRows(), "row")));
     }
     notices.addAll(survey.puts().notes());
     return new PutOutcome(

@@ -61,6 +61,7 @@ public record EditReverts(EditWriter writer) {
       CommitRecord record = journal.get(commit);
       // The commit of a restore or of a sensor's correction may have both rows and edits.
       return request.upTo() != 0
+              || goWithRows(state, commit)
               || (record != null
                   && (record.getKind() == CommitRecord.Kind.PUT
                       || record.getKind() == CommitRecord.Kind.REPLACE))
@@ -72,6 +73,15 @@ public record EditReverts(EditWriter writer) {
         .filter(stamp -> stamp.cluster().isEmpty() && stamp.source().equals(request.source()))
         .filter(stamp -> request.upTo() == 0 || stamp.commit() <= request.upTo())
         .collect(Collectors.toSet());
+  }
+
+  /**
+   * Whether the edits of a commit, if it has any, can be undone only together with its rows: those
+   * of a shift, and of its revert.
+   */
+  public static boolean goWithRows(CatalogueState state, long commit) {
+    return state.retention().reversals().get(commit) != null
+        || state.tombstones().stream().anyMatch(one -> one.commit() == commit);
   }
 
   private static long commitOfPut(Journal journal, Commits.Revert request) {
@@ -117,6 +127,7 @@ public record EditReverts(EditWriter writer) {
             .distinct()
             .toList();
     IdChanges.check(writer, state, withdrawals);
+    writer.requireOpen(state, withdrawals);
     long commit = 0;
     if (inForce.isEmpty() || request.dryRun()) {
       if (!writer.isCurrent(state)) {

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.station;
 
+import org.mesohub.proto.v1.AsideResponse;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -52,8 +53,9 @@ import org.mesohub.storage.scan.StoredVersions;
 public record EditService(
     Vertx vertx,
     EditWriter writer,
-    QueryEngine engine,
     Reranker ranks,
+    Shifter shifts,
+    Function<Aside, Future<AsideResponse>> asides,
     Retrieval retrieval,
     Executor changes,
     NetworkRules networks,
@@ -86,22 +88,30 @@ public record EditService(
                     new StationKey(
                         networks.network(edit.station().network()), edit.station().station())))
             .toList();
-    var named = new Request(edits, request.dryRun(), request.principal(), request.networks());
+    var named = request.of(edits, request.dryRun());
     return ApiErrors.translated(
         Future.fromCompletionStage(
             CompletableFuture.supplyAsync(
                 () -> {
                   writer.catalogue().confirmed();
-                  return reranked(
-                      writer.retrying(state -> {
-                        var stored = new StoredVersions(engine, state);
-                        return new Editor(writer, stored, earlierRenames.apply(stored), named)
-                            .run();
-                      }),
-                      request.principal());
+                  return shifts.run(named).orElseGet(() -> commit(named));
                 },
                 changes),
             vertx.getOrCreateContext()));
+  }
+
+  private Outcome commit(Request request) {
+    return reranked(
+        writer.retrying(state -> {
+          var stored = new StoredVersions(writer.engine(), state);
+          return new Editor(writer, stored, earlierRenames.apply(stored), request).run();
+        }),
+        request.principal());
+  }
+
+  @Override
+  public Future<AsideResponse> aside(Aside request) {
+    return ApiErrors.translated(asides.apply(request));
   }
 
   /**
@@ -139,7 +149,7 @@ public record EditService(
           Predicate<StationKey> selected = selected(filter, ledger.renames());
           Map<Edit, String> warnings =
               filter.kinds().equals(Set.of("rename"))
-                  ? earlierRenames.apply(new StoredVersions(engine, state)).warnings(selected)
+                  ? earlierRenames.apply(new StoredVersions(writer.engine(), state)).warnings(selected)
                   : Map.of();
           return (filter.withdrawn() ? ledger.all() : ledger.inForce())
               .stream()

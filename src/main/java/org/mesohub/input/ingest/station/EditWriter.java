@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.station;
 
+import org.mesohub.storage.scan.QueryEngine;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toList;
@@ -49,6 +50,7 @@ import org.mesohub.support.concurrent.Optimistic;
  */
 public record EditWriter(
     CatalogueLog catalogue,
+    QueryEngine engine,
     StationRegister register,
     ChunkStore store,
     Leases leases,
@@ -113,8 +115,13 @@ public record EditWriter(
   void requireSupported(CatalogueState state, List<Edit> edits) {
     if (!isSupported(state, edits)) {
       throw ApiException.unavailable(
-          "not every member is known to support public notes and reasons, flags by value, drifts or estimates; nothing was stored: start and upgrade all members");
+          "not every member is known to support public notes and reasons, flags by value, drifts, estimates, approvals or shifts; nothing was stored: start and upgrade all members");
     }
+  }
+
+  /** Refuses own edits that would change what a final period shows. */
+  public void requireOpen(CatalogueState state, List<Edit> edits) {
+    FinalEdits.check(this, state, edits);
   }
 
   /** Whether every member can store a feature level. */
@@ -131,6 +138,14 @@ public record EditWriter(
     edits.forEach(
         edit -> stamped.add(edit.stamped(stamp, edits.size() == 1 ? 0 : stamped.size() + 1)));
     return stamped;
+  }
+
+  /** Some edits with the stamp that they would get as the next batch of a state. */
+  static List<Edit> asCommitted(CatalogueState state, List<Edit> edits) {
+    long time = state.edits().nextTime(state.timeMicros());
+    return batch(edits, "", edits.isEmpty() ? "" : edits.getFirst().stamp().source()).stream()
+        .map(edit -> edit.stamped(edit.stamp().committed(0, time), edit.index()))
+        .toList();
   }
 
   /**
@@ -166,9 +181,11 @@ public record EditWriter(
       var delta = EditsDelta.newBuilder().setBasis(state.edits().commit());
       batches.forEach((stamp, own) -> delta.addBatches(stored(stamp, own, upload).toProto()));
       shortened.forEach((stamp, own) -> delta.addShortened(stored(stamp, own, upload).toProto()));
-      return Entry.newBuilder()
-          .setCommitEdits(command.setCondemnEpoch(state.condemnEpoch()).setEdits(delta))
-          .setRecord(record);
+      command.setCondemnEpoch(state.condemnEpoch()).setEdits(delta);
+      Entry.Builder entry = Entry.newBuilder().setRecord(record);
+      return Snapshots.levelOf(edits) < Snapshots.WITH_APPROVALS
+          ? entry.setCommitEdits(command)
+          : entry.setCommitReview(command);
     });
   }
 
@@ -180,7 +197,7 @@ public record EditWriter(
 
   private static EditBatch stored(Stamp stamp, List<Edit> edits, RunUpload upload) {
     Map<Boolean, List<Edit>> byEntry =
-        edits.stream().collect(partitioningBy(edit -> edit.change() instanceof Change.Entry));
+        edits.stream().collect(partitioningBy(edit -> edit.change() instanceof Change.Entry && !edit.bindsPuts()));
     List<Edit> entries = Objects.requireNonNull(byEntry.get(true));
     if (entries.size() <= INLINE_BYTES_MAX / 16
         && new EditBatch(stamp, entries, List.of(), 0).toProto().getSerializedSize()

@@ -1,5 +1,7 @@
 package org.mesohub.input.ingest.station;
 
+import org.mesohub.observation.station.Approval;
+import org.mesohub.observation.station.Shift;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -87,6 +89,8 @@ final class Editor {
     }
     dropEntriesWithoutEffect();
     IdChanges.check(writer, state, added).forEach(text -> warnings.add(Notice.warning(text)));
+    List<Edit> all = Stream.concat(added.stream(), remarks()).toList();
+    writer.requireOpen(state, all);
     withdrawn.stream()
         .filter(edit -> edit.change() instanceof Change.Adjust)
         .forEach(this::warnOfRepeats);
@@ -94,19 +98,9 @@ final class Editor {
       writer.requireSupported(state, added);
       return writer.isCurrent(state) ? outcome(0, added) : null;
     }
-    // A withdrawal also reaches the copies of partners, which get no private note.
-    Stream<Edit> withdrawals =
-        remarked.stream()
-            .map(old ->
-                Edit.withdrawal(
-                    old.station().network(),
-                    old.id(),
-                    old.isPublic() ? Ledger.MADE_PRIVATE : "made public"));
-    List<Edit> batch =
-        EditWriter.batch(
-            Stream.concat(added.stream(), withdrawals).toList(), request.principal(), "");
-    List<Edit> all = Stream.concat(amended.stream(), batch.stream()).toList();
-    Done done = writer.commit(state, all, Map.of(), CommitRows.newBuilder(), record());
+    List<Edit> batch = EditWriter.batch(all, request.principal(), "");
+    List<Edit> stamped = Stream.concat(amended.stream(), batch.stream()).toList();
+    Done done = writer.commit(state, stamped, Map.of(), CommitRows.newBuilder(), record());
     if (done == null) {
       return null;
     }
@@ -116,6 +110,16 @@ final class Editor {
         batch.stream()
             .map(edit -> edit.stamped(edit.stamp().committed(done.getCommit(), time), edit.index()))
             .toList());
+  }
+
+  /** A withdrawal also reaches the copies of partners, which get no private note. */
+  private Stream<Edit> remarks() {
+    return remarked.stream()
+        .map(old ->
+            Edit.withdrawal(
+                old.station().network(),
+                old.id(),
+                old.isPublic() ? Ledger.MADE_PRIVATE : "made public"));
   }
 
   /** Warns of duplicates of a withdrawn adjustment, which leave its values adjusted. */
@@ -174,7 +178,6 @@ final class Editor {
   }
 
   private CommitRecord.Builder record() {
-    Change first = (added.isEmpty() ? amended : added).iterator().next().change();
     List<String> targets =
         added.stream()
             .flatMap(edit ->
@@ -187,12 +190,7 @@ final class Editor {
         added.stream().filter(edit -> !(edit.change() instanceof Change.Withdraw)).count();
     return CommitRecord.newBuilder()
         .setPrincipal(request.principal())
-        .setKind(
-            first instanceof Change.Withdraw
-                ? Kind.REVERT
-                : first instanceof Change.Flag
-                    ? Kind.FLAG
-                    : first instanceof Change.Rule ? Kind.ADJUST : Kind.STATIONS)
+        .setKind(kind((added.isEmpty() ? amended : added).iterator().next()))
         .setReverts(
             targets.isEmpty()
                 ? ""
@@ -201,6 +199,15 @@ final class Editor {
             RecordedPut.newBuilder()
                 .setStored(stored + amended.size())
                 .setDeleted(withdrawn.size()));
+  }
+
+  private static Kind kind(Edit first) {
+    return switch (first.change()) {
+      case Change.Withdraw _ -> Kind.REVERT;
+      case Change.Flag _ -> Kind.FLAG;
+      case Change.Rule _ -> Kind.ADJUST;
+      default -> Approval.of(first).isPresent() ? Kind.APPROVE : Kind.STATIONS;
+    };
   }
 
   private boolean withdraw(Change.Withdraw withdrawal, String reason) {
@@ -220,12 +227,29 @@ final class Editor {
         named.stream()
             .filter(edit -> ledger.withdrawalOf(edit) == null && !withdrawn.contains(edit))
             .toList();
+    inForce.forEach(this::checkWithoutRows);
     withdrawn.addAll(inForce);
     inForce.stream()
         .map(edit -> edit.station().network())
         .distinct()
         .forEach(network -> added.add(checked(Edit.withdrawal(network, target, reason))));
     return !inForce.isEmpty();
+  }
+
+  /** The withdrawal of an edit moves no rows. */
+  private void checkWithoutRows(Edit edit) {
+    boolean isShift = Shift.of(edit).isPresent();
+    if ((isShift || edit.change() instanceof Change.Withdraw)
+        && EditReverts.goWithRows(state, edit.stamp().commit())) {
+      throw ApiException.invalid(
+          "%s is part of a commit that has moved rows; nothing was changed: revert commit %d"
+              .formatted(edit.id(), edit.stamp().commit()));
+    }
+    if (isShift) {
+      warnings.add(
+          Notice.warning(
+              "no rows are moved back, because this cluster's history does not have the commit that moved them"));
+    }
   }
 
   static ApiException forbidden(String network) {
@@ -235,6 +259,11 @@ final class Editor {
   }
 
   private Edit checked(Edit edit) {
+    return checked(request, edit);
+  }
+
+  /** Refuses an edit that is invalid, or beyond the networks of its request. */
+  static Edit checked(Request request, Edit edit) {
     if (!request.networks().test(edit.station().network())) {
       throw forbidden(edit.station().network());
     }

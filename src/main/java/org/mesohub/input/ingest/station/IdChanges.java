@@ -28,12 +28,11 @@ final class IdChanges {
   private final Ledger after;
   private final List<Edit> changed;
 
-  private IdChanges(Ledger before, List<Edit> added, long timeMicros) {
-    this.before = before;
+  private IdChanges(CatalogueState state, List<Edit> added) {
+    this.before = state.edits().ledger();
+    long timeMicros = state.edits().nextTime(state.timeMicros());
     var all = new ArrayList<>(before.all());
-    for (Edit edit : EditWriter.batch(added, "", "")) {
-      all.add(edit.stamped(edit.stamp().committed(0, timeMicros), edit.index()));
-    }
+    all.addAll(EditWriter.asCommitted(state, added));
     this.after = new Ledger(all);
     this.changed =
         all.stream()
@@ -51,8 +50,7 @@ final class IdChanges {
         .noneMatch(one -> one instanceof Change.Identity || one instanceof Change.Withdraw)) {
       return List.of();
     }
-    var changes =
-        new IdChanges(state.edits().ledger(), added, state.edits().nextTime(state.timeMicros()));
+    var changes = new IdChanges(state, added);
     changes.refuseConflicts();
     var warnings = new ArrayList<String>();
     for (Edit edit : changes.changed) {

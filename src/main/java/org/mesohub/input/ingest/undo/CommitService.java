@@ -45,7 +45,8 @@ public record CommitService(
             vertx.getOrCreateContext()));
   }
 
-  private Reverted run(Revert request) {
+  /** Blocks. */
+  public Reverted run(Revert request) {
     if (sensors == null) {
       return revertAll(request);
     }

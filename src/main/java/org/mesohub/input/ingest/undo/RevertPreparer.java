@@ -1,5 +1,10 @@
 package org.mesohub.input.ingest.undo;
 
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.input.ingest.FinalPeriods;
+import org.mesohub.observation.station.Approvals;
+import org.mesohub.observation.station.Approval;
+import org.mesohub.observation.Column;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -65,7 +70,8 @@ final class RevertPreparer {
         day,
         networks,
         batch -> {
-          RevertDiff.Result result = survey.diff().apply(batch, tombstones, this::countRetained);
+          RevertDiff.Result result = 
+              survey.diff().apply(batch, tombstones, this::countRetained, this::requireOpen);
           VersionBatch restored = result.written();
           if (restored != null) {
             written.changed(restored.rows(), new boolean[restored.rows().rows()]);
@@ -87,6 +93,14 @@ final class RevertPreparer {
             .setDelta(delta)
             .setEmptied(ByteString.copyFrom(bits.toByteArray()))
             .build());
+  }
+
+  private void requireOpen(ObservationBatch rows, int row, Column column) {
+    Approvals approvals = stored.at().edits().approvals();
+    Approval approval = approvals.isEmpty() ? null : approvals.ofCell(rows, row, column);
+    if (approval != null) {
+      throw FinalPeriods.refusal(approval);
+    }
   }
 
   private void countRetained(Set<String> sources) {
@@ -120,7 +134,9 @@ final class RevertPreparer {
           .addAllNetworks(written.networks())
           .setCondemnEpoch(basis.condemnEpoch());
     }
+    ShiftReverts.withdrawal(basis, request).ifPresent(edits -> command.getRowsBuilder().setEdits(edits));
     return Entry.newBuilder()
+        .setHeededCommit(basis.commit())
         .setRevertRows(command)
         .setRecord(
             CommitRecord.newBuilder()

@@ -176,6 +176,9 @@ final class RevertSurvey {
     written.stream().forEach(row -> affected.add(batch.rows(), row));
     written.stream().forEach(row -> sources.add(batch.origins().get(batch.origin()[row]).source()));
     written.and(RevertDiff.visible(batch, alreadyHidden));
+    if (!reverts.contains(request.commit())) {
+      ShiftReverts.requireUnmoved(state, request, batch, written);
+    }
     for (int row : written.stream().toArray()) {
       Origin origin = batch.origins().get(batch.origin()[row]);
       if (!origin.cluster().isEmpty()) {

@@ -128,7 +128,10 @@ final class TargetResolver {
         throw refuse.copied();
       }
       TimeRange range =
-          deletions.stream().map(Tombstone::range).reduce(TimeRange::span).orElseThrow();
+          ShiftReverts.concerned(
+              state,
+              commit,
+              deletions.stream().map(Tombstone::range).reduce(TimeRange::span).orElseThrow());
       Set<String> networks =
           deletions.stream().flatMap(one -> one.networks().stream()).collect(Collectors.toSet());
       return new RevertTarget(

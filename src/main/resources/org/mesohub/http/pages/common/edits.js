@@ -27,6 +27,8 @@ import { may, signedIn } from "./session.js";
  * @property {string} [note]
  * @property {boolean} [maintenance]
  * @property {Dismissal} [dismissal]
+ * @property {{zone?: string}} [approval]
+ * @property {string} [shiftSeconds]
  * @property {string} [rename]
  * @property {string} [withdraw]
  */

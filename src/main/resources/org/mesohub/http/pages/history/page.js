@@ -15,8 +15,8 @@ import { counted, h } from "../common/words.js";
 
 const PAGE_COMMITS = 30;
 const EDITS_MAX = 3;
-const EDIT_KINDS = ["stations", "flag", "adjust"];
-const ROW_KINDS = ["put", "delete", "replace"];
+const EDIT_KINDS = ["stations", "flag", "adjust", "approve"];
+const ROW_KINDS = ["put", "delete", "replace", "shift"];
 
 /** @type {Record<string, string>} By kind; the source follows. */
 const TITLES = {
@@ -27,6 +27,8 @@ const TITLES = {
   stations: "Edited stations",
   flag: "Changed flags",
   adjust: "Changed adjustments",
+  shift: "Corrected a clock",
+  approve: "Approved a period",
   object: "Changed the stored file",
   repair: "Dropped lost data",
   rename: "Renamed the network",

@@ -4,6 +4,7 @@ import { consoleDialog } from "./console.js";
 import { periodOf } from "../common/edits.js";
 import { estimateDialog } from "./estimate.js";
 import { periodDialog } from "../plot/period-dialog.js";
+import { approveDialog, asideDialog, shiftDialog } from "./review.js";
 import { may } from "../common/session.js";
 import { present } from "./fields.js";
 import * as forms from "./forms.js";
@@ -14,7 +15,7 @@ import { h } from "../common/words.js";
 
 /** @typedef {import("../common/edits.js").History} History */
 /** @typedef {import("./view.js").Context} Context */
-/** @typedef {{hasRows: boolean, maintained: boolean, retired: boolean}} Facts */
+/** @typedef {{hasRows: boolean, curates: boolean, hadReview: boolean, maintained: boolean, retired: boolean}} Facts */
 /**
  * @typedef {object} Action
  * @property {string} label
@@ -46,6 +47,15 @@ const ACTIONS = [
     done: "The estimate is in the history below.",
     when: ({ hasRows }) => hasRows,
   },
+  {
+    label: "Correct the clock",
+    open: shiftDialog,
+    done: "The rows are moved.",
+    right: "delete",
+    when: ({ hasRows, curates }) => hasRows && curates,
+  },
+  { label: "Approve", open: approveDialog, done: "These days are final.", when: ({ hasRows }) => hasRows },
+  { label: "Rows set aside", open: asideDialog, when: ({ hadReview }) => hadReview },
   { label: "Sensors", open: sensorsDialog, when: ({ hasRows }) => hasRows },
   { label: "Note", open: forms.noteDialog, done: "The note is in the history below." },
   { label: "Edit", open: forms.correctionDialog, done: "The correction is recorded." },
@@ -122,6 +132,8 @@ export function stationActions() {
       const maintenance = forms.maintenanceOf(station, edits);
       const facts = {
         hasRows: station.first !== null,
+        curates: may("curate", station.network),
+        hadReview: Boolean(edits?.some(({ approval, shiftSeconds }) => approval ?? shiftSeconds)),
         maintained: maintenance.length > 0,
         retired: since !== undefined,
       };

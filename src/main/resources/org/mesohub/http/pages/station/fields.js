@@ -126,11 +126,12 @@ export function dateField(label, zone) {
  * @param {string} spec.about
  * @param {(Field | HTMLElement)[]} spec.fields
  * @param {string} spec.submit
+ * @param {string} [spec.confirm] the label of the button after the dry run has reported something
  * @param {(values: Values) => object[] | Promise<object[]>} spec.edits StationEdits without their station, reason and mark
  * @param {(values: Values, planned: any[]) => string[]} [spec.warnings] further ones; receives the edits as the node would store them
  * @returns {Promise<boolean>} whether something changed
  */
-export async function editDialog(title, station, { about, fields, submit, edits, warnings }) {
+export async function editDialog(title, station, { about, fields, submit, confirm, edits, warnings }) {
   let changed = false;
   /** @type {(values: Values, dryRun: boolean) => Promise<any>} */
   async function send(values, dryRun) {
@@ -146,6 +147,7 @@ export async function editDialog(title, station, { about, fields, submit, edits,
   await formDialog(`${title}: ${titleOf(station)}`, {
     fields: [h("p", {}, about), ...fields],
     submit,
+    confirm,
     async check(values) {
       const planned = await send(values, true);
       if (!planned.edits) throw new Error("Nothing would change: this is recorded already.");

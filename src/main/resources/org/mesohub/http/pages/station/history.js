@@ -72,11 +72,20 @@ const fieldFacts = ({ identifiers = {}, attributes = {}, ...fields }) => [
   ...Object.entries(attributes),
 ];
 
+/** @type {(seconds: number) => string} */
+function shiftText(seconds) {
+  const units = Object.entries({ d: 86_400, h: 3600, min: 60 });
+  const [name, size] = units.find(([, length]) => seconds % length === 0) ?? ["s", 1];
+  return `${seconds < 0 ? "−" : "+"}${Math.abs(seconds) / size} ${name}`;
+}
+
 /**
- * The title and the lines of a note, of maintenance or of a dismissal.
- * @type {(edit: Pick<Edit, "note" | "maintenance" | "dismissal">) => string[]}
+ * The title and the lines of a note, or of what it stands for.
+ * @type {(edit: Edit) => string[]}
  */
-function noteParts({ note: text = "", maintenance, dismissal }) {
+function noteParts({ note: text = "", maintenance, dismissal, approval, shiftSeconds }) {
+  if (approval) return ["Approved as final"];
+  if (shiftSeconds) return [`Rows moved by ${shiftText(Number(shiftSeconds))}`];
   if (!dismissal) return maintenance ? ["Maintenance"] : ["Note", text];
   const { alert, checks = [], variables = [] } = dismissal;
   return alert
@@ -122,7 +131,8 @@ function events({ periods = [], notes = [] }, { stations: [station], zone, edits
       ),
     };
   });
-  const remarks = notes.map((one) => {
+  // Whoever may list the edits finds approvals and shifts among the rules.
+  const remarks = notes.filter((one) => !edits?.some((edit) => edit.id === one.id && isRuleEdit(edit))).map((one) => {
     const [kind, ...lines] = noteParts(one);
     const { from, to } = periodOf(one);
     return {
@@ -135,18 +145,8 @@ function events({ periods = [], notes = [] }, { stations: [station], zone, edits
 }
 
 /** @type {(edit: Edit) => string} */
-export function summary({
-  flag,
-  adjust,
-  estimate,
-  describe,
-  sensor,
-  note: text,
-  maintenance,
-  dismissal,
-  rename,
-  station,
-}) {
+export function summary(edit) {
+  const { flag, adjust, estimate, describe, sensor, rename, station } = edit;
   if (flag) return `${variableLabel(flag.variable)} flagged ${flag.grade.toLowerCase()}`;
   if (adjust) {
     const { offset, gain, rotate } = adjust.drift ?? adjust;
@@ -172,7 +172,7 @@ export function summary({
       ? sensorFact(sensor).join(": ")
       : `${variableLabel(sensor.variable)} sensors removed`;
   if (rename) return `Renamed from ${station} to ${rename}`;
-  return text ? noteParts({ note: text, maintenance, dismissal }).join(": ") : "Records removed";
+  return edit.note ? noteParts(edit).join(": ") : "Records removed";
 }
 
 /** @type {(edit: Edit, zone: Zone) => string} */
@@ -260,8 +260,9 @@ function endDialog(rule, { stations: [{ key }], zone, reload }) {
   });
 }
 
-/** @type {(edit: Edit) => boolean} */
-const isRuleEdit = ({ flag, adjust, estimate }) => Boolean(flag ?? adjust ?? estimate);
+/** @type {(edit: Edit) => boolean} Whether it is about values, and not about the site. */
+const isRuleEdit = ({ flag, adjust, estimate, approval, shiftSeconds }) =>
+  Boolean(flag ?? adjust ?? estimate ?? approval ?? shiftSeconds);
 
 /** @type {(edit: Edit, context: Context) => HTMLElement} */
 function editItem(edit, context) {
@@ -276,8 +277,7 @@ function editItem(edit, context) {
       "div",
       {},
       h(edit.withdrawnBy ? "s" : "strong", {}, summary(edit)),
-      !edit.note &&
-        (isRule || Number.isFinite(edit.from) || Number.isFinite(edit.to)) &&
+      (isRule || (!edit.note && (Number.isFinite(edit.from) || Number.isFinite(edit.to)))) &&
         h("p", {}, edit.estimate ? localTime(edit.from, zone) : periodText(edit, zone)),
       h("p", { className: "fine" }, `Entered ${origin(edit, zone)}`),
       edit.withdrawnBy && h("p", { className: "fine" }, `Withdrawn ${undone ? origin(undone, zone) : ""}`),

@@ -101,6 +101,7 @@ class SucceededLeaderTest {
         new StationPut(
             new EditWriter(
                 world.catalogue,
+                world.engine,
                 new StationRegister(world),
                 world,
                 world.leases,

@@ -52,6 +52,7 @@ class ListDiffTest {
   private final EditWriter writer =
       new EditWriter(
           world.catalogue,
+          world.engine,
           new StationRegister(world),
           world,
           world.leases,
