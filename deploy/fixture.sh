@@ -229,6 +229,17 @@ estimates() {
   mesohub estimate -s lab/A -v precipitation --at 2024-02-02 --zone UTC --value 12mm --reason test
 }
 
+# A shift with a flag that follows it, an approval, and a row that is set aside.
+review() {
+  local header='time,air_temperature[Cel]'
+  printf '%s\n' "$header" 2024-02-01T06:00Z,5.0 2024-02-01T12:00Z,9.0 2024-02-01T18:00Z,45.0 |
+    mesohub put - --network lab --station A --source logger
+  mesohub flag -s lab/A -v air_temperature --from 2024-02-01T18:00Z --to 2024-02-01T18:30Z --as bad --reason test
+  mesohub shift -s lab/A --from 2024-02-01 --to 2024-02-02 --zone UTC --by -1h
+  mesohub approve -s lab/A --from 2024-02-01 --to 2024-02-02 --zone UTC
+  printf '%s\n' "$header" 2024-02-01T05:00Z,4.0 | mesohub put - --network lab --station A --source late
+}
+
 # Also leaves a killed folder whose log, after its last snapshot, gives up a lost day and follows a peer's revert.
 lost() {
   local config='data: lost\ncluster: {id: main}\nfederation: {acceptDeletionsFrom: [peer]}' header='network,station,time,air_temperature[Cel]'
@@ -337,5 +348,8 @@ if mesohub flag --help | grep -e --public >/dev/null; then
 fi
 if commands | grep '^  estimate ' >/dev/null; then
   separate_backup estimates
+fi
+if commands | grep '^  approve ' >/dev/null; then
+  separate_backup review
 fi
 pack

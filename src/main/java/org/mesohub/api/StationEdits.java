@@ -1,9 +1,5 @@
 package org.mesohub.api;
 
-import org.mesohub.proto.v1.AsideRequest;
-import org.mesohub.observation.notice.Severity;
-import org.mesohub.proto.v1.AsideResponse;
-import java.util.stream.Stream;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -13,14 +9,18 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.Severity;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.RecordHistory;
+import org.mesohub.proto.v1.AsideRequest;
+import org.mesohub.proto.v1.AsideResponse;
 import org.mesohub.storage.scan.Selection;
 
 /** The station records and rules of this cluster. Failures are {@link ApiException}s. */

@@ -1,8 +1,5 @@
 package org.mesohub.cli;
 
-import org.mesohub.cli.station.ApproveCommand;
-import org.mesohub.cli.station.ShiftCommand;
-import org.mesohub.cli.station.AsideCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -50,9 +47,12 @@ import org.mesohub.cli.read.StationsCommand;
 import org.mesohub.cli.report.ReportCommand;
 import org.mesohub.cli.report.WorkbookCommand;
 import org.mesohub.cli.station.AdjustCommand;
+import org.mesohub.cli.station.ApproveCommand;
+import org.mesohub.cli.station.AsideCommand;
 import org.mesohub.cli.station.EstimateCommand;
 import org.mesohub.cli.station.FlagCommand;
 import org.mesohub.cli.station.SensorsCommand;
+import org.mesohub.cli.station.ShiftCommand;
 import org.mesohub.cli.station.StationCommand;
 import org.mesohub.cli.statistics.IndicesCommand;
 import org.mesohub.cli.statistics.StatsCommand;

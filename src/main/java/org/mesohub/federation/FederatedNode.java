@@ -1,7 +1,5 @@
 package org.mesohub.federation;
 
-import org.mesohub.proto.v1.AsideResponse;
-import org.mesohub.observation.station.Shift;
 import com.google.protobuf.Message;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -56,6 +54,8 @@ import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.RecordHistory;
+import org.mesohub.observation.station.Shift;
+import org.mesohub.proto.v1.AsideResponse;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.catalog.DayEntry;
 import org.mesohub.storage.scan.AnswerMerge.Order;

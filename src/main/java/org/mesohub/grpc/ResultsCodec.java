@@ -1,9 +1,8 @@
 package org.mesohub.grpc;
 
-import java.util.ArrayList;
-import org.mesohub.observation.TimeRange;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -11,6 +10,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.CheckEvent;
 import org.mesohub.proto.v1.ClimateReport;
 import org.mesohub.proto.v1.OwnerResults;
@@ -77,7 +77,8 @@ public final class ResultsCodec {
                 station, key -> StationCounts.newBuilder().setStation(CheckCodec.write(key)));
     results.names.forEach((station, name) -> of.apply(station).setName(name));
     results.finalPeriods.forEach((station, periods) ->
-        periods.forEach(one -> of.apply(station).addFinalUs(one.fromMicros()).addFinalUs(one.toMicros())));
+        periods.forEach(
+            one -> of.apply(station).addFinalUs(one.fromMicros()).addFinalUs(one.toMicros())));
     results.testedRows.forEach((station, rows) -> of.apply(station).setTested(rows));
     results.reporting.forEach(station -> of.apply(station).setReporting(true));
     return counts.values().stream().map(StationCounts.Builder::build).toList();

@@ -1,24 +1,27 @@
 package org.mesohub.grpc;
 
-import org.mesohub.observation.station.Approval;
-import org.mesohub.observation.station.Shift;
-import org.mesohub.storage.catalog.EditCodec;
 import java.util.ArrayList;
-import org.mesohub.observation.station.Edit;
-import org.mesohub.observation.TimeRange;
 import java.util.List;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.station.Approval;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Disclosure;
 import org.mesohub.observation.station.Dismissal;
+import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.Maintenance;
+import org.mesohub.observation.station.Shift;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StationEdit.ChangeCase;
 import org.mesohub.proto.v1.StationHistory;
+import org.mesohub.storage.catalog.EditCodec;
 import org.mesohub.weather.check.Check;
 
-/** Converts the fields of an edit for maintenance, dismissals, approvals and shifts to and from their stored notes. */
+/**
+ * Converts the fields of an edit for maintenance, dismissals, approvals and shifts to and from
+ * their stored notes.
+ */
 public final class TypedNotes {
   private TypedNotes() {}
 

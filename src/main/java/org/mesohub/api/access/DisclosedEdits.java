@@ -1,6 +1,5 @@
 package org.mesohub.api.access;
 
-import org.mesohub.proto.v1.AsideResponse;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,6 +19,7 @@ import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Disclosures;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.RecordHistory;
+import org.mesohub.proto.v1.AsideResponse;
 
 /** Records and rules with only what is disclosed to their reader. */
 record DisclosedEdits(StationEdits edits, Disclosures disclosures) implements StationEdits {

@@ -1,6 +1,5 @@
 package org.mesohub.api.access;
 
-import org.mesohub.proto.v1.AsideResponse;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.RecordHistory;
+import org.mesohub.proto.v1.AsideResponse;
 
 /** Lists the edits of the networks that a caller sees, and changes those of its token. */
 record ScopedEdits(StationEdits edits, NetworkView view) implements StationEdits {

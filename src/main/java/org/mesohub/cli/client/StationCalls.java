@@ -1,7 +1,5 @@
 package org.mesohub.cli.client;
 
-import org.mesohub.proto.v1.AsideResponse;
-import org.mesohub.proto.v1.AsideRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -9,6 +7,8 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.grpc.AnnouncementCodec;
 import org.mesohub.observation.rules.Overlaps;
 import org.mesohub.observation.station.NetworkDescription;
+import org.mesohub.proto.v1.AsideRequest;
+import org.mesohub.proto.v1.AsideResponse;
 import org.mesohub.proto.v1.CheckRequest;
 import org.mesohub.proto.v1.CheckResponse;
 import org.mesohub.proto.v1.CheckServiceGrpcClient;

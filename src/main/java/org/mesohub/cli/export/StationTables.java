@@ -1,13 +1,12 @@
 package org.mesohub.cli.export;
 
-import org.mesohub.observation.station.Approval;
-import java.util.function.BiConsumer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +24,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.rules.Overlaps;
 import org.mesohub.observation.rules.Target;
+import org.mesohub.observation.station.Approval;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Description;
 import org.mesohub.observation.station.Description.Field;
@@ -219,7 +219,7 @@ final class StationTables {
           }
         };
     long from = TimeRange.TIME_MIN_MICROS;
-    for (TimeRange period : Approval.finalPeriods(history)) {
+    for (TimeRange period : Approval.finalPeriods(Approval.in(history))) {
       add.accept(Approval.PROVISIONAL, new TimeRange(from, period.fromMicros()));
       add.accept(Approval.FINAL, period);
       from = period.toMicros();

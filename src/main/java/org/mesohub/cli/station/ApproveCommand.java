@@ -1,16 +1,17 @@
 package org.mesohub.cli.station;
 
-import java.time.ZoneOffset;
-import org.mesohub.observation.station.Approval;
-import java.util.List;
-import org.mesohub.cli.terminal.CliException;
 import java.time.ZoneId;
-import picocli.CommandLine.Command;
-import org.mesohub.cli.Console;
-import java.util.HashSet;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
-import org.mesohub.observation.station.Edit;
+import java.util.HashSet;
+import java.util.List;
+import org.mesohub.cli.Console;
+import org.mesohub.cli.terminal.CliException;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.station.Approval;
+import org.mesohub.observation.station.Edit;
+import picocli.CommandLine.Command;
+
 /** The {@code approve} command. */
 @Command(
     name = "approve",

@@ -1,32 +1,32 @@
 package org.mesohub.cli.station;
 
-import org.mesohub.cli.option.ZoneOption;
-import org.mesohub.proto.v1.AsideRequest;
-import picocli.CommandLine.Option;
+import java.util.List;
 import java.util.Objects;
-import org.mesohub.cli.Console;
-import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.storage.catalog.EditCodec;
-import org.jspecify.annotations.Nullable;
-import org.mesohub.cli.client.StationCalls;
 import java.util.concurrent.Callable;
-import org.mesohub.cli.option.ConnectionOptions;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.StationEdits;
+import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
-import picocli.CommandLine.Mixin;
+import org.mesohub.cli.client.StationCalls;
+import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.option.OutputOption;
+import org.mesohub.cli.option.RefusesOptions;
+import org.mesohub.cli.option.ZoneOption;
+import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.observation.StationKey;
-import org.mesohub.cli.option.FormulaGuardOption;
-import java.util.List;
-import picocli.CommandLine.Command;
-import org.mesohub.api.StationEdits;
-import java.util.stream.Collectors;
-import picocli.CommandLine.Spec;
-import org.mesohub.proto.v1.AsideResponse;
-import org.mesohub.cli.option.RefusesOptions;
-import picocli.CommandLine.Model.CommandSpec;
 import org.mesohub.observation.Wording;
+import org.mesohub.proto.v1.AsideRequest;
 import org.mesohub.proto.v1.AsideRequest.Action;
+import org.mesohub.proto.v1.AsideResponse;
+import org.mesohub.storage.catalog.EditCodec;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The {@code aside} command. */
 @Command(
@@ -69,7 +69,8 @@ public final class AsideCommand implements Callable<Integer> {
       RefusesOptions.refuseGiven(
           Objects.requireNonNull(spec),
           apply ? "--apply only stores rows" : "--discard only removes rows",
-          (apply ? "--discard --values --format --output" : "--values --format --output").split(" ", -1));
+          (apply ? "--discard --values --format --output" : "--values --format --output")
+              .split(" ", -1));
     }
     AsideRequest request = request();
     AsideResponse found;
@@ -88,7 +89,8 @@ public final class AsideCommand implements Callable<Integer> {
                 ? ""
                 : found.getCommitsList().stream()
                     .map(String::valueOf)
-                    .collect(Collectors.joining(",", "; undo with: mesohub revert --commit ", ""))));
+                    .collect(
+                        Collectors.joining(",", "; undo with: mesohub revert --commit ", ""))));
     if (held > 0) {
       console.message(
           "still set aside: %s of a final period; reopen it with: mesohub approve --withdraw %s"
@@ -130,7 +132,8 @@ public final class AsideCommand implements Callable<Integer> {
                 ? "network,station,time,column,value,source"
                 : "network,station,source,rows:number,first,last,sent,approval",
             times.zone());
-    for (AsideResponse.Value one : values ? found.getValuesList() : List.<AsideResponse.Value>of()) {
+    for (AsideResponse.Value one :
+        values ? found.getValuesList() : List.<AsideResponse.Value>of()) {
       list.row(
           one.getNetwork(),
           one.getStation(),
@@ -139,7 +142,8 @@ public final class AsideCommand implements Callable<Integer> {
           one.getValue(),
           one.getSource());
     }
-    for (AsideResponse.Group one : values ? List.<AsideResponse.Group>of() : found.getGroupsList()) {
+    for (AsideResponse.Group one :
+        values ? List.<AsideResponse.Group>of() : found.getGroupsList()) {
       list.row(
           one.getNetwork(),
           one.getStation(),
@@ -153,7 +157,9 @@ public final class AsideCommand implements Callable<Integer> {
     output.write(console, list, guard.value());
     if (found.getRows() == 0) {
       console.message("no rows that match are set aside");
-    } else if (values ? found.getValuesCount() == StationEdits.Aside.VALUES_MAX : found.getGroupsCount() == StationEdits.Aside.GROUPS_MAX) {
+    } else if (values
+        ? found.getValuesCount() == StationEdits.Aside.VALUES_MAX
+        : found.getGroupsCount() == StationEdits.Aside.GROUPS_MAX) {
       console.message("there may be more; select fewer with --station, --from and --to");
     }
   }

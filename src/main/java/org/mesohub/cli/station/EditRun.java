@@ -1,20 +1,20 @@
 package org.mesohub.cli.station;
 
-import org.mesohub.api.NoticeCodec;
-import org.mesohub.grpc.TypedNotes;
-import org.mesohub.observation.notice.Severity;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.format.ControlCodes;
+import org.mesohub.grpc.TypedNotes;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.Severity;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.Endings;

@@ -1,7 +1,5 @@
 package org.mesohub.cli.station;
 
-import org.mesohub.observation.station.Approval;
-import org.mesohub.observation.station.Shift;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -15,9 +13,11 @@ import java.util.TreeMap;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Wording;
 import org.mesohub.observation.rules.Target;
+import org.mesohub.observation.station.Approval;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Description.Field;
 import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Shift;
 
 /**
  * Describes edits, with their times in one zone.

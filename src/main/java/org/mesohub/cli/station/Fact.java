@@ -1,9 +1,5 @@
 package org.mesohub.cli.station;
 
-import org.mesohub.observation.station.Edit;
-import org.mesohub.observation.station.Approval;
-import org.mesohub.observation.station.Change;
-import org.mesohub.observation.station.Shift;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,9 +8,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.station.Approval;
+import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Description.Field;
+import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.Period;
 import org.mesohub.observation.station.RecordHistory;
+import org.mesohub.observation.station.Shift;
 
 /**
  * A value of a station's records, with the whole period in which it holds.
@@ -79,7 +79,9 @@ public record Fact(String kind, String name, String value, TimeRange period) {
   public static Fact ofNote(Edit note) {
     return Approval.of(note)
         .map(approval -> new Fact("approval", "", Approval.FINAL, note.period()))
-        .or(() -> Shift.of(note).map(shift -> new Fact("shift", "", shift.amount(), note.period())))
+        .or(() ->
+            Shift.of(note)
+                .map(shift -> new Fact("shift", "", "by " + shift.amount(), note.period())))
         .orElseGet(() -> new Fact("note", "", ((Change.Note) note.change()).text(), note.period()));
   }
 

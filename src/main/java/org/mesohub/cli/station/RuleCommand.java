@@ -6,29 +6,16 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
-import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.client.StationCalls;
-import org.mesohub.cli.option.RefusesOptions;
-import org.mesohub.cli.option.ZoneOption;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.observation.Assignment;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.rules.Target;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
-import org.mesohub.proto.v1.ListEditsRequest;
-import org.mesohub.proto.v1.StationEdit;
-import org.mesohub.storage.catalog.EditCodec;
 import org.mesohub.storage.scan.RuleNames;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** What {@code flag}, {@code adjust} and {@code estimate} share: rules for some variables. */
 abstract class RuleCommand extends ReviewCommand {

@@ -1,15 +1,16 @@
 package org.mesohub.cli.station;
 
 import java.util.List;
-import picocli.CommandLine.Option;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeExpression;
+import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.Shift;
 import picocli.CommandLine.Command;
-import org.mesohub.observation.TimeExpression;
-import org.mesohub.cli.Console;
-import org.jspecify.annotations.Nullable;
-import org.mesohub.observation.station.Edit;
-import org.mesohub.observation.StationKey;
+import picocli.CommandLine.Option;
+
 /** The {@code shift} command. */
 @Command(
     name = "shift",

@@ -23,7 +23,8 @@ final class StationArguments {
       names = {"--station", "-s"},
       paramLabel = "ID",
       split = ",",
-      description = "The station, in place of the argument; flag, adjust, approve and show take several.")
+      description =
+          "The station, in place of the argument; flag, adjust, approve and show take several.")
   List<String> named = new ArrayList<>();
 
   @Option(

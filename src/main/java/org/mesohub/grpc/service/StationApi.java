@@ -1,8 +1,5 @@
 package org.mesohub.grpc.service;
 
-import org.mesohub.proto.v1.AsideResponse;
-import org.mesohub.proto.v1.AsideRequest;
-import org.mesohub.grpc.Principals;
 import static org.mesohub.api.ApiException.invalid;
 import static org.mesohub.proto.v1.Scope.SCOPE_LOCAL;
 
@@ -30,6 +27,7 @@ import org.mesohub.api.access.NetworkView;
 import org.mesohub.api.routing.Scope;
 import org.mesohub.grpc.AnnouncementCodec;
 import org.mesohub.grpc.Principal;
+import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.TypedNotes;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
@@ -44,6 +42,8 @@ import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.NetworkDescription;
 import org.mesohub.observation.station.Stamp;
+import org.mesohub.proto.v1.AsideRequest;
+import org.mesohub.proto.v1.AsideResponse;
 import org.mesohub.proto.v1.EditRequest;
 import org.mesohub.proto.v1.EditResponse;
 import org.mesohub.proto.v1.ListEditsRequest;
@@ -164,7 +164,11 @@ public record StationApi(NodeApi node) {
     return view.edits()
         .aside(
             new StationEdits.Aside(
-                selection, request.getSource(), request.getAction(), principal.name(), any -> true));
+                selection,
+                request.getSource(),
+                request.getAction(),
+                principal.name(),
+                any -> true));
   }
 
   /** The right to curate suffices, because the cells are missing and replace none. */

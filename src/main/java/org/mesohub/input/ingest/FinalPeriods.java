@@ -1,23 +1,24 @@
 package org.mesohub.input.ingest;
 
-import org.mesohub.storage.segment.VersionCursor;
-import org.mesohub.storage.scan.Selection;
-import org.mesohub.observation.ObservationBatch;
-import org.mesohub.api.ApiException;
-import org.mesohub.storage.scan.StoredVersions;
 import java.util.function.Predicate;
-import org.mesohub.observation.CellState;
 import org.mesohub.Internal;
-import org.mesohub.observation.station.Renames;
-import org.mesohub.observation.StationKey;
-import org.mesohub.observation.ColumnVector;
+import org.mesohub.api.ApiException;
 import org.mesohub.observation.Assignment;
-import org.mesohub.storage.catalog.CatalogueState;
-import org.mesohub.storage.segment.VersionBatch;
+import org.mesohub.observation.CellState;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.station.Approvals;
-import org.mesohub.observation.station.Approval;
 import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.station.Approval;
+import org.mesohub.observation.station.Approvals;
+import org.mesohub.observation.station.Renames;
+import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.scan.StoredVersions;
+import org.mesohub.storage.segment.VersionBatch;
+import org.mesohub.storage.segment.VersionCursor;
+
 /** Refuses what would change the stored values of a final period. Blocks. */
 @Internal
 public final class FinalPeriods {
@@ -61,7 +62,8 @@ public final class FinalPeriods {
                 one,
                 deleted.range(),
                 (rows, row, cells) ->
-                    cells.states()[row] != CellState.ABSENT && isDeleted.test(rows.stationAt(row))));
+                    cells.states()[row] != CellState.ABSENT
+                        && isDeleted.test(rows.stationAt(row))));
   }
 
   /** Refuses a change of some cells in the rows of a range, if an approval covers one. */

@@ -1,7 +1,5 @@
 package org.mesohub.input.ingest;
 
-import org.mesohub.input.ingest.station.Shifter;
-import org.mesohub.input.ingest.aside.AsideService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -27,7 +25,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
@@ -47,6 +44,7 @@ import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.profile.Profiles;
 import org.mesohub.format.table.mapping.ColumnOrigin;
+import org.mesohub.input.ingest.aside.AsideService;
 import org.mesohub.input.ingest.buffer.Fingerprint;
 import org.mesohub.input.ingest.buffer.PutCollector;
 import org.mesohub.input.ingest.buffer.PutMemory;
@@ -84,6 +82,7 @@ import org.mesohub.input.ingest.station.EditReverts;
 import org.mesohub.input.ingest.station.EditService;
 import org.mesohub.input.ingest.station.EditWriter;
 import org.mesohub.input.ingest.station.FileNames;
+import org.mesohub.input.ingest.station.Shifter;
 import org.mesohub.input.ingest.undo.CommitService;
 import org.mesohub.input.ingest.undo.OtherReadings;
 import org.mesohub.input.ingest.undo.Reverter;
@@ -241,7 +240,8 @@ public final class Ingest implements AutoCloseable {
         new Committer(
             new PutGroupCommit(catalogue, preparer, pins, rejects, space, clockMicros),
             settings.limits.waitingPutsMax());
-    this.editWriter = new EditWriter(catalogue, engine, stations, store, leases, pins, committer::mayWrite);
+    this.editWriter =
+        new EditWriter(catalogue, engine, stations, store, leases, pins, committer::mayWrite);
     this.stationPut = new StationPut(editWriter, rejects);
     this.cacheWarmer = new FollowerCacheWarmer(committer, preparer, engine, pins, catalogue::state);
     this.warmerSchedule =
@@ -450,7 +450,8 @@ public final class Ingest implements AutoCloseable {
   public @Nullable VersionBatch undoneCorrections(VersionBatch taken) {
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       return new RepeatedValues(new StoredVersions(reverter.engine(), pinned.state()))
-          .undone(Sorter.sort(taken), Math.max(clockMicros.getAsLong(), pinned.state().timeMicros()));
+          .undone(
+              Sorter.sort(taken), Math.max(clockMicros.getAsLong(), pinned.state().timeMicros()));
     }
   }
 

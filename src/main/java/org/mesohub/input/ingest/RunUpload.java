@@ -1,9 +1,5 @@
 package org.mesohub.input.ingest;
 
-import org.mesohub.storage.segment.ChunkEncoder;
-import org.mesohub.storage.catalog.StoredObject;
-import org.mesohub.storage.segment.Sorter;
-import org.mesohub.storage.catalog.AsideObjects;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,12 +14,16 @@ import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.input.ingest.buffer.ParallelChunkEncoder;
 import org.mesohub.query.local.Blocking;
+import org.mesohub.storage.catalog.AsideObjects;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.catalog.RunRef;
+import org.mesohub.storage.catalog.StoredObject;
+import org.mesohub.storage.segment.ChunkEncoder;
 import org.mesohub.storage.segment.ChunkId;
 import org.mesohub.storage.segment.ChunkSummary;
 import org.mesohub.storage.segment.EncodedChunk;
 import org.mesohub.storage.segment.Manifest;
+import org.mesohub.storage.segment.Sorter;
 import org.mesohub.storage.segment.VersionBatch;
 import org.mesohub.storage.store.ChunkStore;
 import org.mesohub.storage.store.ChunkStore.Blob;

@@ -1,6 +1,5 @@
 package org.mesohub.input.objects;
 
-import org.mesohub.storage.catalog.AsideObjects;
 import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.Future;
@@ -17,12 +16,10 @@ import org.mesohub.api.ObjectApi;
 import org.mesohub.api.admission.Shares;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.Applied;
-import org.mesohub.proto.internal.v1.DeleteObject;
-import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.query.local.Pins;
+import org.mesohub.storage.catalog.AsideObjects;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.catalog.StoredObject;
-import org.mesohub.storage.catalog.StoredObjects;
 import org.mesohub.storage.segment.ChunkId;
 import org.mesohub.storage.segment.ObjectContent;
 import org.mesohub.support.concurrent.AsyncSemaphore;
@@ -173,7 +170,8 @@ public final class LocalObjects implements ObjectApi {
               + " UTF-8 bytes without control characters");
     }
     if (id.startsWith(AsideObjects.FOLDER)) {
-      throw invalid("id: " + AsideObjects.FOLDER + " holds the rows that were set aside; use another");
+      throw invalid(
+          "id: " + AsideObjects.FOLDER + " holds the rows that were set aside; use another");
     }
     if (wanted.timeMicros() != UNKNOWN && !TimeRange.ALL.contains(wanted.timeMicros())) {
       throw invalid("time: only times from 1800 to 2199 can be stored");

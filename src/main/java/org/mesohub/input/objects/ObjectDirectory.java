@@ -1,6 +1,5 @@
 package org.mesohub.input.objects;
 
-import org.mesohub.proto.internal.v1.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.catalog.ObjectIndex;
 import org.mesohub.storage.catalog.StoredObject;

@@ -1,7 +1,5 @@
 package org.mesohub.node.deletion;
 
-import org.mesohub.input.ingest.FinalPeriods;
-import org.mesohub.storage.scan.StoredVersions;
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,6 +14,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.DeleteOutcome;
 import org.mesohub.api.PutOptions;
 import org.mesohub.cluster.raft.CatalogueLog;
+import org.mesohub.input.ingest.FinalPeriods;
 import org.mesohub.input.ingest.NetworkRules;
 import org.mesohub.node.upkeep.damage.DropPlan;
 import org.mesohub.node.upkeep.damage.Repairer;
@@ -37,6 +36,7 @@ import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.QueryEngine;
 import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.scan.StoredVersions;
 import org.mesohub.storage.scan.VersionRead;
 import org.mesohub.storage.segment.ChunkId;
 import org.mesohub.storage.segment.Tombstone;

@@ -288,7 +288,8 @@ public enum ChangeCode implements Code {
       Remedy.of(
           "nothing was changed: leave that period out, or reopen it with 'mesohub approve --withdraw {approval}'",
           "leave that period out, or withdraw its approval under History")),
-  ROWS_SHIFTED(Severity.NOTE, "moves {rows}, the first from {before} to {after}{rules}", Remedy.NONE),
+  ROWS_SHIFTED(
+      Severity.NOTE, "moves {rows}, the first from {before} to {after}{rules}", Remedy.NONE),
   INVALID_ADDRESS(
       Severity.ERROR,
       "that is not an address",

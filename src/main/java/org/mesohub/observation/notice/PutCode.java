@@ -409,7 +409,9 @@ public enum PutCode implements Code {
           "to remove them, withdraw the approval and repeat the put",
           "to remove them, withdraw the approval and upload the file again")),
   FORMER_TIMES_REPEATED(
-      Severity.NOTE, "unchanged: {rows} that were moved by {amount} with shift {shift}", Remedy.NONE),
+      Severity.NOTE,
+      "unchanged: {rows} that were moved by {amount} with shift {shift}",
+      Remedy.NONE),
   FORMER_TIMES_SET_ASIDE(
       Severity.WARNING,
       "set aside: {rows} with new values and the wrong clock that shift {shift} has corrected by {amount}",

@@ -1,12 +1,13 @@
 package org.mesohub.observation.rules;
 
-import org.mesohub.observation.station.Change;
-import java.util.List;
-import org.mesohub.observation.station.Shift;
 import java.util.ArrayList;
-import org.mesohub.observation.station.Edit;
-import org.mesohub.observation.station.Drift;
+import java.util.List;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Drift;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Shift;
+
 /** Makes the rules of a station follow the rows that a shift moves. */
 public final class ShiftedRules {
   private ShiftedRules() {}

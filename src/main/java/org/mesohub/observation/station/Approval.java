@@ -1,20 +1,21 @@
 package org.mesohub.observation.station;
 
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import org.mesohub.observation.Day;
-import java.time.ZoneOffset;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Assignment;
-import java.time.DateTimeException;
-import org.mesohub.observation.TimeRange;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.LocalDate;
-import java.time.temporal.ChronoUnit;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
+
 /**
  * Makes a period of a station final. It is stored as the note {@code [approved] ZONE}, so that it
  * travels with the station's history, also to releases that do not know it.
@@ -36,7 +37,9 @@ public record Approval(Edit edit, ZoneId zone) {
     return new Change.Note(MARK + zone);
   }
 
-  /** Empty for any other edit. Notes of station lists do not count: they need no right to curate. */
+  /**
+   * Empty for any other edit. Notes of station lists do not count: they need no right to curate.
+   */
   public static Optional<Approval> of(Edit edit) {
     return edit.change() instanceof Change.Note(String text)
             && text.startsWith(MARK)
@@ -60,10 +63,10 @@ public record Approval(Edit edit, ZoneId zone) {
     return history.notes().stream().flatMap(note -> of(note).stream()).toList();
   }
 
-  /** The final periods of a history, ascending. Those that touch are one. */
-  public static List<TimeRange> finalPeriods(RecordHistory history) {
+  /** The periods of the approvals {@link #in} a history, ascending. Those that touch are one. */
+  public static List<TimeRange> finalPeriods(List<Approval> approvals) {
     var periods = new ArrayList<TimeRange>();
-    for (Approval approval : in(history)) {
+    for (Approval approval : approvals) {
       TimeRange next = approval.period();
       boolean continues = !periods.isEmpty() && next.fromMicros() <= periods.getLast().toMicros();
       periods.add(continues ? periods.removeLast().span(next) : next);

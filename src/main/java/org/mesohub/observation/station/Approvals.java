@@ -1,17 +1,18 @@
 package org.mesohub.observation.station;
 
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import org.mesohub.observation.ObservationBatch;
-import java.util.Map;
-import java.util.List;
-import org.mesohub.observation.CellState;
-import org.mesohub.observation.StationKey;
-import org.mesohub.observation.ColumnVector;
-import org.mesohub.observation.Assignment;
 import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Assignment;
+import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+
 /** The approvals in force in a cluster's own networks, which decide what may change. Immutable. */
 public final class Approvals {
   private final Map<StationKey, List<Approval>> byStation;

@@ -1,10 +1,11 @@
 package org.mesohub.observation.station;
 
 import java.util.Optional;
-import org.mesohub.observation.Wording;
 import java.util.regex.Matcher;
-import org.mesohub.observation.TimeRange;
 import java.util.regex.Pattern;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Wording;
+
 /**
  * Records that the rows of a period were moved, because their clock was wrong. It is stored as the
  * note {@code [shifted] -3600s}, in the commit that moves them. Its period has their former times.

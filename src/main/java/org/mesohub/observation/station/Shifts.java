@@ -1,9 +1,10 @@
 package org.mesohub.observation.station;
 
-import org.mesohub.observation.StationKey;
-import java.util.stream.Stream;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.mesohub.observation.StationKey;
+
 /** The shifts in force in a cluster's own networks. Immutable. */
 public final class Shifts {
   private final Map<StationKey, List<Shift>> byStation;
@@ -35,14 +36,22 @@ public final class Shifts {
         .toList();
   }
 
-  /** The time that a row has after the shifts that were made since some moment. */
-  public long moved(StationKey id, long timeMicros, long sinceMicros) {
-    long time = timeMicros;
+  /**
+   * Where a row is.
+   *
+   * @param sinceMicros the moment from which it has had that time
+   */
+  public record Place(long timeMicros, long sinceMicros) {}
+
+  /** Where a row is after the shifts that were made since it had some time. */
+  public Place moved(StationKey id, long timeMicros, long sinceMicros) {
+    var place = new Place(timeMicros, sinceMicros);
     for (Shift shift : of(renames.current(id, timeMicros))) {
-      if (shift.edit().stamp().timeMicros() >= sinceMicros && shift.period().contains(time)) {
-        time += shift.micros();
+      long made = shift.edit().stamp().timeMicros();
+      if (made >= sinceMicros && shift.period().contains(place.timeMicros)) {
+        place = new Place(place.timeMicros + shift.micros(), made);
       }
     }
-    return time;
+    return place;
   }
 }

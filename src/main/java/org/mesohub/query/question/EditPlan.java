@@ -1,14 +1,10 @@
 package org.mesohub.query.question;
 
-import org.mesohub.observation.station.Shift;
-import java.time.ZoneId;
-import java.util.Objects;
-import org.mesohub.observation.station.Approval;
-import org.mesohub.observation.QualifiedName;
 import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.Future;
 import java.math.BigDecimal;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,6 +23,7 @@ import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.StationEdits;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -34,11 +32,13 @@ import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.rules.EditCheck;
 import org.mesohub.observation.rules.Target;
+import org.mesohub.observation.station.Approval;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Description;
 import org.mesohub.observation.station.Description.Field;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.GaugeKind;
+import org.mesohub.observation.station.Shift;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.RuleNames;
 import org.mesohub.storage.scan.Selection;
@@ -105,9 +105,7 @@ public final class EditPlan {
   private Future<?> putCells(EstimateCells.Writer cells) {
     return request.dryRun() || !estimates.needsPut()
         ? Future.succeededFuture()
-        : store
-            .edit(request.of(resolved, true))
-            .compose(checked -> estimates.put(cells));
+        : store.edit(request.of(resolved, true)).compose(checked -> estimates.put(cells));
   }
 
   private Future<?> listStations() {
@@ -214,7 +212,8 @@ public final class EditPlan {
             });
         resolved.add(oneSite ? atOneSite(edit, normalized(fields)) : edit.with(normalized(fields)));
       } else if (edit.change().equals(Approval.IN_OWN_ZONE)) {
-        ZoneId zone = RuleDays.ownZone(edit.period(), Objects.requireNonNull(first(edit.station())));
+        ZoneId zone =
+            RuleDays.ownZone(edit.period(), Objects.requireNonNull(first(edit.station())));
         resolved.add(ownReview(edit.with(Approval.note(zone.getId()))));
       } else {
         resolved.add(edit.bindsPuts() ? ownReview(edit) : edit);
@@ -257,7 +256,8 @@ public final class EditPlan {
     }
     if (Shift.of(edit).isEmpty() && edit.period().toMicros() > context.nowMicros()) {
       throw invalid(
-          edit.station() + ": the period has not ended, so its rows may still arrive; approve it later");
+          edit.station()
+              + ": the period has not ended, so its rows may still arrive; approve it later");
     }
     return edit;
   }

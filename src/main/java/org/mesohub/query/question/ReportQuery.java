@@ -25,6 +25,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.ReadCode;
+import org.mesohub.observation.station.Approval;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.NetworkDescription;
@@ -117,7 +118,13 @@ final class ReportQuery implements ReportAnswer {
   private static ReportStation site(StationInfo info) {
     var rows = new TimeRange(info.firstMicros(), info.lastMicros() + 1);
     var timeline = StationTimeline.of(info.history(), info.description(), info.places());
-    return new ReportStation(info.key(), info.description(), rows, timeline, info.variables());
+    return new ReportStation(
+        info.key(),
+        info.description(),
+        rows,
+        timeline,
+        info.variables(),
+        Approval.in(info.history()));
   }
 
   private static <T> T found(Supplier<T> step) {

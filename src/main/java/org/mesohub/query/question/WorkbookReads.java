@@ -1,6 +1,5 @@
 package org.mesohub.query.question;
 
-import org.mesohub.observation.station.Approval;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +13,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.observation.notice.ReadCode;
+import org.mesohub.observation.station.Approval;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.Quality;
@@ -67,13 +67,13 @@ final class WorkbookReads {
   }
 
   /**
-   * Adds the names, the final periods, the suspect times and the unreviewed events of some stations. If the checks
-   * fail, it adds a notice instead.
+   * Adds the names, the final periods, the suspect times and the unreviewed events of some
+   * stations. If the checks fail, it adds a notice instead.
    */
   Future<StationResults> describe(List<StationInfo> listed, StationResults into) {
     for (StationInfo station : listed) {
       into.names.put(station.key(), station.name());
-      into.finalPeriods.put(station.key(), Approval.finalPeriods(station.history()));
+      into.finalPeriods.put(station.key(), Approval.finalPeriods(Approval.in(station.history())));
     }
     var done =
         new CompletableFuture<Void>().completeOnTimeout(null, CHECK_SECONDS_MAX, TimeUnit.SECONDS);

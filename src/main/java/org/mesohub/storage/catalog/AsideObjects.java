@@ -1,14 +1,15 @@
 package org.mesohub.storage.catalog;
 
-import org.mesohub.proto.internal.v1.Entry;
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Comparator;
-import org.mesohub.proto.internal.v1.CommitObject;
 import java.util.List;
-import org.mesohub.storage.segment.EncodedChunk;
+import java.util.Optional;
+import org.mesohub.proto.internal.v1.CommitObject;
+import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.segment.EncodedChunk;
 import org.mesohub.storage.segment.ObjectContent;
+
 /**
  * The objects that hold the rows which puts have set aside. Each is one chunk of rows, named by its
  * hash, so a file that is sent again adds none. As objects, they are replicated, repaired and

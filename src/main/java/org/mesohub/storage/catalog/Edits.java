@@ -1,8 +1,5 @@
 package org.mesohub.storage.catalog;
 
-import org.mesohub.observation.station.Shifts;
-import org.mesohub.observation.station.Approvals;
-import org.mesohub.observation.station.Change;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -11,8 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.rules.Rules;
+import org.mesohub.observation.station.Approvals;
+import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.Ledger;
+import org.mesohub.observation.station.Shifts;
 import org.mesohub.observation.station.Stamp;
 import org.mesohub.proto.internal.v1.EditsDelta;
 import org.mesohub.proto.internal.v1.StoredEdits;

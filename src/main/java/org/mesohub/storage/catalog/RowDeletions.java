@@ -64,27 +64,26 @@ final class RowDeletions {
   /** Adds a deletion to the state's last commit. */
   static CatalogueState withoutRows(CatalogueState state, DeleteRows command) {
     CatalogueState next = state;
-      for (Tombstone one : tombstones(command)) {
-        next =
-            next.withTombstones(next.tombstones().plus(Tombstones.fromProto(one, next.commit())));
+    for (Tombstone one : tombstones(command)) {
+      next = next.withTombstones(next.tombstones().plus(Tombstones.fromProto(one, next.commit())));
+    }
+    TreePMap<Day, DayEntry> days = next.days();
+    for (DayDelta delta : command.getDaysList()) {
+      var day = new Day(delta.getEpochDay());
+      DayEntry old = days.get(day);
+      if (old != null && delta.getChanged()) {
+        days =
+            days.plus(
+                day,
+                new DayEntry(
+                    next.commit(),
+                    old.runs(),
+                    old.rows() + delta.getRows(),
+                    old.networks(),
+                    old.superseded().by(next.commit()),
+                    emptied(old, day, command.getTombstone())));
       }
-      TreePMap<Day, DayEntry> days = next.days();
-      for (DayDelta delta : command.getDaysList()) {
-        var day = new Day(delta.getEpochDay());
-        DayEntry old = days.get(day);
-        if (old != null && delta.getChanged()) {
-          days =
-              days.plus(
-                  day,
-                  new DayEntry(
-                      next.commit(),
-                      old.runs(),
-                      old.rows() + delta.getRows(),
-                      old.networks(),
-                      old.superseded().by(next.commit()),
-                      emptied(old, day, command.getTombstone())));
-        }
-      }
+    }
     return next.withDays(days);
   }
 

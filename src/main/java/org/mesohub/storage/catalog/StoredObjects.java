@@ -1,10 +1,10 @@
 package org.mesohub.storage.catalog;
 
-import org.mesohub.proto.internal.v1.Entry;
-import org.mesohub.proto.internal.v1.DeleteObject;
 import com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Day;
+import org.mesohub.proto.internal.v1.DeleteObject;
+import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.ObjectChange;
 import org.mesohub.proto.internal.v1.ObjectDay;
 import org.mesohub.proto.internal.v1.ObjectsSnapshot;

@@ -1,15 +1,15 @@
 package org.mesohub.storage.scan;
 
-import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.StationKey;
 import java.util.List;
-import org.mesohub.observation.StationSelector;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.catalog.DayEntry;
 import org.mesohub.storage.scan.plan.KeyScope;

@@ -1,14 +1,14 @@
 package org.mesohub.storage.segment;
 
 import java.util.ArrayList;
-import org.mesohub.observation.ObservationBatch;
-import org.mesohub.observation.ColumnVector;
-import java.util.stream.IntStream;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.storage.segment.chunk.ChunkBlock;
 import org.mesohub.storage.segment.chunk.ChunkFormat;
@@ -150,9 +150,11 @@ public final class Chunk {
     var parts = new ArrayList<ObservationBatch>();
     IntStream.Builder origin = IntStream.builder();
     for (Block block : blocks) {
-      List<ColumnVector> cells = IntStream.range(0, columns().size()).mapToObj(block::column).toList();
+      List<ColumnVector> cells =
+          IntStream.range(0, columns().size()).mapToObj(block::column).toList();
       parts.add(
-          new ObservationBatch(block.rows(), stations(), block.station(), block.timeMicros(), cells));
+          new ObservationBatch(
+              block.rows(), stations(), block.station(), block.timeMicros(), cells));
       Arrays.stream(block.origin(), 0, block.rows()).forEach(origin);
     }
     return new VersionBatch(Sorter.concat(parts), origins(), origin.build().toArray());

@@ -1,7 +1,5 @@
 package org.mesohub.storage.segment;
 
-import org.mesohub.observation.Column;
-import org.mesohub.observation.ObservationBatch;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -11,6 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.storage.segment.merge.Visibility;
 import org.mesohub.storage.segment.vector.KeyGroups;
 
@@ -188,7 +188,9 @@ public final class RevertDiff {
         same &= stays;
         if (!stays) {
           changed.accept(
-              some.rows(), old == VersionView.NONE ? now : old, some.rows().columns().get(c).column());
+              some.rows(),
+              old == VersionView.NONE ? now : old,
+              some.rows().columns().get(c).column());
         }
         if (stays && old != now && views.isImplied(picks[now]) && !views.after.get(picks[old])) {
           sources.add(some.originAt(now).source());

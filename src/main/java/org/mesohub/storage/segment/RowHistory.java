@@ -1,12 +1,12 @@
 package org.mesohub.storage.segment;
 
-import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
@@ -86,13 +86,22 @@ public final class RowHistory {
 
   /** Whether the row exists, and some source has given it each value of another row. */
   public boolean has(VersionBatch other, int row) {
-    return versions.stream().anyMatch(one -> !one.isDeleted)
+    return hasAmong(other, row, false);
+  }
+
+  /** The same for the versions that a deletion or a shift has hidden. */
+  public boolean had(VersionBatch other, int row) {
+    return hasAmong(other, row, true);
+  }
+
+  private boolean hasAmong(VersionBatch other, int row, boolean deleted) {
+    return versions.stream().anyMatch(one -> one.isDeleted == deleted)
         && other.rows().columns().stream()
             .filter(cells -> cells.isPresent(row))
             .map(cells -> new StatedCell(other.originAt(row), cells, row, false))
             .allMatch(cell ->
                 stored(cell.column()).stream()
-                    .anyMatch(one -> !one.isDeleted() && cell.repeats(one)));
+                    .anyMatch(one -> one.isDeleted() == deleted && cell.repeats(one)));
   }
 
   /**

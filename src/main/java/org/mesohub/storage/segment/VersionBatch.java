@@ -1,9 +1,9 @@
 package org.mesohub.storage.segment;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
-import java.util.List;
 import org.mesohub.observation.ObservationBatch;
 
 /**

@@ -1,6 +1,5 @@
 package org.mesohub.weather.report;
 
-import org.mesohub.observation.station.Approval;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -20,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.UnitSymbols;
+import org.mesohub.observation.station.Approval;
 import org.mesohub.observation.station.NetworkDescription;
 import org.mesohub.storage.scan.AnswerSources;
 import org.mesohub.storage.scan.InvalidQueryException;
@@ -163,7 +163,8 @@ public final class DailyWorkbook {
       days.inlineString(row, 5, String.join("; ", notes));
     }
     days.inlineString(row, 6, day.station().toString());
-    boolean isFinal = Approval.isFinal(finalPeriods.getOrDefault(day.station(), List.of()), day.range());
+    boolean isFinal =
+        Approval.isFinal(finalPeriods.getOrDefault(day.station(), List.of()), day.range());
     days.inlineString(row, 7, isFinal ? Approval.FINAL : Approval.PROVISIONAL);
   }
 

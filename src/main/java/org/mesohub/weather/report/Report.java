@@ -16,8 +16,8 @@ import org.mesohub.weather.statistics.StatisticsRow;
  * The content of a report, which is the same in every format. The names of its components are those
  * of the JSON form and of the message {@code ClimateReport}.
  *
- * @param heading the station, then the period, lines that describe the station, and
- *     last whether the period is final or provisional
+ * @param heading the station, then the period, lines that describe the station, and last whether
+ *     the period is final or provisional
  * @param warnings what a reader must know before the figures
  * @param period the month or year, up to its last finished day
  * @param parts the days of the month, or the months of the year

@@ -3,6 +3,7 @@ package org.mesohub.weather.report;
 import java.util.List;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.station.Approval;
 import org.mesohub.observation.station.Description;
 import org.mesohub.observation.station.Located;
 import org.mesohub.storage.scan.Selection;
@@ -19,7 +20,8 @@ public record ReportStation(
     Description description,
     TimeRange rows,
     StationTimeline timeline,
-    List<String> variables)
+    List<String> variables,
+    List<Approval> approvals)
     implements Located {
   /** Selects the station by all its ids, since only a peer may know of a rename. */
   public Selection selection() {

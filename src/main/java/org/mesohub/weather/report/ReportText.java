@@ -1,7 +1,5 @@
 package org.mesohub.weather.report;
 
-import org.mesohub.observation.station.Approval;
-import org.mesohub.observation.station.RecordHistory;
 import static java.util.function.Predicate.not;
 
 import java.math.BigDecimal;
@@ -29,6 +27,7 @@ import org.mesohub.observation.Wording;
 import org.mesohub.observation.rules.FindingReason;
 import org.mesohub.observation.rules.Overlaps;
 import org.mesohub.observation.rules.Target;
+import org.mesohub.observation.station.Approval;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Disclosure;
 import org.mesohub.observation.station.Edit;
@@ -133,9 +132,9 @@ final class ReportText {
 
   /** Whether the period is final, and who has approved it. */
   private String status() {
-    RecordHistory history = provenance.site().timeline().history();
+    List<Approval> approvals = provenance.site().approvals();
     String approved =
-        Approval.in(history).stream()
+        approvals.stream()
             .map(Approval::edit)
             .filter(this::isInPeriod)
             .max(Edit.ORDER)
@@ -145,7 +144,7 @@ final class ReportText {
                     "approved on " + DATE.format(local(last.stamp().timeMicros())),
                     last.stamp().author().equals(ANONYMOUS) ? "" : last.stamp().author()))
             .orElse("");
-    List<TimeRange> periods = Approval.finalPeriods(history);
+    List<TimeRange> periods = Approval.finalPeriods(approvals);
     if (Approval.isFinal(periods, whole.range())) {
       return "Final: " + approved;
     }

@@ -1,29 +1,29 @@
 package org.mesohub.node.data;
 
-import java.nio.file.Files;
-import java.nio.file.FileSystems;
-import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import java.nio.file.Path;
-import java.util.regex.Matcher;
-import java.time.Duration;
-import java.util.stream.Collectors;
-import java.time.Instant;
-import java.util.function.IntFunction;
-import java.util.stream.LongStream;
-import java.util.stream.IntStream;
-import org.mesohub.node.NodeFixture;
-import java.util.regex.MatchResult;
-import org.junit.jupiter.api.AfterAll;
-import java.util.regex.Pattern;
-import java.util.List;
-import java.time.temporal.ChronoUnit;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.BeforeAll;
-import java.io.IOException;
-import java.time.LocalDate;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.node.NodeFixture;
 import org.mesohub.node.access.Client;
 
 /** Final periods and shifts, from the commands to the products. Times are in UTC. */
@@ -58,7 +58,8 @@ class ApprovalIT {
 
   /** Returns all that the put has printed. */
   private static String put(String station, String source, IntFunction<Object> cells) {
-    return cli.said("put - --network=lab --station=%s --source=%s".formatted(station, source), table(cells));
+    return cli.said(
+        "put - --network=lab --station=%s --source=%s".formatted(station, source), table(cells));
   }
 
   /** The temperature of each row is half its hour. */
@@ -143,24 +144,33 @@ class ApprovalIT {
     long rows = 150_000;
     String minutes =
         LongStream.range(0, rows)
-            .mapToObj(minute -> Instant.parse("2020-01-01T00:00:00Z").plusSeconds(60 * minute) + "," + minute % 30 + "\n")
+            .mapToObj(minute ->
+                Instant.parse("2020-01-01T00:00:00Z").plusSeconds(60 * minute)
+                    + ","
+                    + minute % 30
+                    + "\n")
             .collect(Collectors.joining("", "time,air_temperature[Cel]\n", ""));
-    assertThat(cli.said("put - --network=lab --station=MANY", minutes)).contains("set aside: 150000 rows");
-    assertThat(cli.ok("count -s MANY").strip()).isEqualTo("0");
+    assertThat(cli.said("put - --network=lab --station=MANY", minutes))
+        .contains("set aside: 150000 rows");
+    assertThat(rows("MANY").lines().skip(1)).isEmpty();
 
     cli.ok("compact");
     cli.ok("approve --withdraw=" + approval);
-    assertThat(cli.ok("aside -s MANY --discard --from=2020-01-01 --to=2020-01-02")).contains("discarded 1440 rows");
+    assertThat(cli.ok("aside -s MANY --discard --from=2020-01-01 --to=2020-01-02"))
+        .contains("discarded 1440 rows");
     cli.ok("aside -s MANY --apply");
-    assertThat(cli.ok("count -s MANY").strip()).isEqualTo(Long.toString(rows - 1_440));
+    assertThat(rows("MANY").lines().skip(1).count()).isEqualTo(rows - 1_440);
   }
 
   @Test
   void nothing_else_changes_a_final_day() {
     String first = put("LOCK", "lock", hour -> "10,1");
     put("OTHER", "other", hour -> "20,0");
-    String flagged = cli.ok("flag -s LOCK -v temp --from=2024-06-02T05:00 --to=2024-06-02T06:00 --as=bad --reason=ice");
-    String offset = id(cli.ok("adjust -s LOCK -v temp --from=2024-06-01 --offset=1Cel --reason=test"));
+    String flagged =
+        cli.ok(
+            "flag -s LOCK -v temp --from=2024-06-02T05:00 --to=2024-06-02T06:00 --as=bad --reason=ice");
+    String offset =
+        id(cli.ok("adjust -s LOCK -v temp --from=2024-06-01 --offset=1Cel --reason=test"));
     String approval = approve("LOCK");
     String before = cli.ok("get -f csv -s LOCK" + SECOND_DAY);
 
@@ -179,11 +189,14 @@ class ApprovalIT {
             "revert --yes --source=lock",
             "station set LOCK --time-zone=Asia/Tokyo",
             "station remove LOCK",
-            "station rename OTHER LOCK --merge")) {
+            "station rename OTHER LOCK --join")) {
       assertThat(cli.refused(command, "")).as(command).contains("is final", approval);
     }
     assertThat(first).contains("73 stored");
-    assertThat(cli.said("put - --network=lab --station=LOCK --source=lock --replace", table(hour -> hour < 30 ? "10,1" : null)))
+    assertThat(
+            cli.said(
+                "put - --network=lab --station=LOCK --source=lock --replace --replace-all",
+                table(hour -> hour < 30 ? "10,1" : null)))
         .contains("not removed: 19 rows");
     assertThat(cli.ok("get -f csv -s LOCK" + SECOND_DAY)).isEqualTo(before);
     assertThat(days("LOCK", "precipitation", "sum")).containsExactly("24.0", "24.0");
@@ -192,7 +205,8 @@ class ApprovalIT {
   @Test
   void the_days_beside_a_final_one_stay_open() {
     put("NEAR", "near", hour -> hour > 60 ? null : "10,1");
-    String offset = id(cli.ok("adjust -s NEAR -v temp --from=2024-06-01 --offset=1Cel --reason=test"));
+    String offset =
+        id(cli.ok("adjust -s NEAR -v temp --from=2024-06-01 --offset=1Cel --reason=test"));
     approve("NEAR");
 
     cli.ok("flag -s NEAR -v all --as=suspect --reason=x --from=2024-06-01 --to=2024-06-02");
@@ -202,7 +216,8 @@ class ApprovalIT {
     cli.ok("adjust -s NEAR --end=" + offset + " --to=2024-06-03T06:00");
     cli.ok("station set NEAR --name=Near");
     cli.ok("station rename NEAR CLOSE");
-    assertThat(put("CLOSE", "late", hour -> hour == 30 ? "12,1" : null)).contains("set aside: 1 row");
+    assertThat(put("CLOSE", "late", hour -> hour == 30 ? "12,1" : null))
+        .contains("set aside: 1 row");
     put("NEAR", "grown", hour -> "10,1");
     cli.ok("revert --yes --source=grown");
     cli.ok("delete --yes -s CLOSE --from=2024-06-03T01:00Z");
@@ -216,7 +231,8 @@ class ApprovalIT {
     String report = "report -f table -s SIGN --month=2024-06";
     assertThat(cli.ok(report)).contains("Provisional: not approved");
     approve("SIGN");
-    assertThat(cli.ok(report)).contains("Provisional, but final from 2024-06-02 00:00 until 2024-06-03 00:00");
+    assertThat(cli.ok(report))
+        .contains("Provisional, but final from 2024-06-02 00:00 until 2024-06-03 00:00");
 
     Path files = folder.resolve("package");
     cli.ok("export " + files + " --package -s SIGN");
@@ -229,7 +245,11 @@ class ApprovalIT {
     Path book = folder.resolve("days.xlsx");
     cli.ok("workbook -s SIGN --from=2024-06-01 --to=2024-06-04 -o " + book);
     try (var zip = FileSystems.newFileSystem(book)) {
-      assertThat(Pattern.compile("final|provisional").matcher(Files.readString(zip.getPath("xl/worksheets/sheet1.xml"))).results().map(MatchResult::group))
+      assertThat(
+              Pattern.compile("final|provisional")
+                  .matcher(Files.readString(zip.getPath("xl/worksheets/sheet1.xml")))
+                  .results()
+                  .map(MatchResult::group))
           .containsExactly("provisional", "final", "provisional");
     }
 
@@ -245,30 +265,35 @@ class ApprovalIT {
     IntFunction<Object> file = hour -> hour == 23 ? null : ramp(hour);
     put("CLOCK", "logger", file);
     put("CLOCK", "by-hand", hour -> hour == 30 ? "-5,1" : null);
-    cli.ok("flag -s CLOCK -v temp --from=2024-06-02T10:00 --to=2024-06-02T11:00 --as=bad --reason=x");
+    cli.ok(
+        "flag -s CLOCK -v temp --from=2024-06-02T10:00 --to=2024-06-02T11:00 --as=bad --reason=x");
     cli.ok("estimate -s CLOCK -v temp --at=2024-06-02T20:00 --value=3Cel --reason=x");
     String before = cli.ok("get -f csv -s CLOCK");
 
-    assertThat(cli.refused("shift -s CLOCK --by=1h" + SECOND_DAY, "")).contains("would overwrite the row of 2024-06-03T00:00:00Z");
+    assertThat(cli.refused("shift -s CLOCK --by=1h" + SECOND_DAY, ""))
+        .contains("would overwrite the row of 2024-06-03T00:00:00Z");
     String shifted = cli.ok("shift -s CLOCK --by -1h" + SECOND_DAY);
     assertThat(shifted).contains("moves 24 rows", "2 rules");
     assertThat(cli.ok("shift -s CLOCK --by -1h" + SECOND_DAY)).contains("recorded already");
     String after = cli.ok("get -f csv -s CLOCK");
-    assertThat(Stream.of("01T23", "02T05", "02T09", "02T10", "02T19", "02T22", "02T23").map(hour -> temperature("CLOCK", "2024-06-" + hour + ":00")))
+    assertThat(
+            Stream.of("01T23", "02T05", "02T09", "02T10", "02T19", "02T22", "02T23")
+                .map(hour -> temperature("CLOCK", "2024-06-" + hour + ":00")))
         .containsExactly("12.0", "-5", "", "17.5", "3", "23.5", "no row");
 
     assertThat(put("CLOCK", "logger", file)).contains("0 stored, 72 unchanged, 0 corrected");
     assertThat(put("CLOCK", "renamed", file)).contains("0 stored, 72 unchanged, 0 corrected");
     cli.ok("put - --network=lab --station=CLOCK --source=logger --replace", table(file));
     assertThat(cli.ok("get -f csv -s CLOCK")).isEqualTo(after);
-    assertThat(cli.ok("get -f csv -s CLOCK --as-of=" + (Long.parseLong(commit(shifted)) - 1))).isEqualTo(before);
+    assertThat(cli.ok("get -f csv -s CLOCK --as-of=" + (Long.parseLong(commit(shifted)) - 1)))
+        .isEqualTo(before);
 
     String undone = cli.ok("shift --withdraw=" + id(shifted));
     assertThat(cli.ok("get -f csv -s CLOCK")).isEqualTo(before);
     assertThat(cli.ok("shift --list -f csv -s CLOCK")).hasLineCount(1);
     cli.ok("revert --yes --commit=" + commit(undone));
     assertThat(cli.ok("get -f csv -s CLOCK")).isEqualTo(after);
-    assertThat(cli.ok("shift --list -f csv -s CLOCK")).contains("shift,,-1 h,");
+    assertThat(cli.ok("shift --list -f csv -s CLOCK")).contains("shift,,by -1 h,");
     cli.ok("revert --yes --commit=" + commit(shifted));
     assertThat(cli.ok("get -f csv -s CLOCK")).isEqualTo(before);
   }
@@ -283,7 +308,8 @@ class ApprovalIT {
     assertThat(temperature("MIXED", "2024-06-02T06:00")).isEqualTo("15.0");
     String corrected = rows("MIXED");
 
-    assertThat(put("MIXED", "logger", hour -> hour == 23 ? null : ramp(hour))).contains("set aside: 1 row");
+    assertThat(put("MIXED", "logger", hour -> hour == 23 ? null : ramp(hour)))
+        .contains("set aside: 1 row");
     assertThat(rows("MIXED")).isEqualTo(corrected);
     cli.ok("aside -s MIXED --apply");
     assertThat(temperature("MIXED", "2024-06-02T15:00")).isEqualTo("20.0");
@@ -292,7 +318,9 @@ class ApprovalIT {
 
   @Test
   void a_clock_that_was_reset_to_another_year_is_shifted() {
-    cli.ok("put - --network=lab --station=RESET --source=reset", table(ApprovalIT::ramp).replace("2024-06-0", "1990-01-0"));
+    cli.ok(
+        "put - --network=lab --station=RESET --source=reset",
+        table(ApprovalIT::ramp).replace("2024-06-0", "1990-01-0"));
     String put = cli.ok("commits -f csv --source=reset").lines().toList().get(1).split(",", -1)[0];
     long days = ChronoUnit.DAYS.between(LocalDate.of(1990, 1, 1), LocalDate.of(2024, 6, 1));
     cli.ok("shift -s RESET --to=2000 --by=" + days + "d");
@@ -303,6 +331,6 @@ class ApprovalIT {
     assertThat(cli.refused("revert --yes --commit=" + put, "")).contains("has moved its rows");
     assertThat(cli.refused("shift -s RESET --from=2024 --by=36500d", "")).contains("would move to");
     cli.ok("revert --yes --source=reset");
-    assertThat(cli.ok("count -s RESET").strip()).isEqualTo("0");
+    assertThat(cli.ok("get -f csv -n lab --from=1989 --to=2025")).doesNotContain("RESET");
   }
 }

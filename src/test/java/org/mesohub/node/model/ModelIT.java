@@ -279,6 +279,17 @@ class ModelIT {
     }
   }
 
+  @Tag("long")
+  @Test
+  void final_days_and_shifts_last_beside_a_source_that_repeats_itself() throws Exception {
+    for (long seed = 0; seed < Long.getLong("model.seeds", Seeds.count(2, 8)); seed++) {
+      try (var model =
+          new ReviewTrial(Files.createDirectory(folder.resolve("seed-" + seed)), seed)) {
+        assertThat(model.verify(60)).as("shifts of seed %d", seed).isPositive();
+      }
+    }
+  }
+
   static LongStream seeds() {
     long first = Long.getLong("model.seed", 20);
     return LongStream.range(

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -67,6 +68,7 @@ class ReleasedPartnerIT {
       assertThat(everything(old, "fresh@fresh") + old.run("get --history -f csv -n fresh@fresh"))
           .doesNotContain(PRIVATE);
       assertReplacedValuesAreLeftOut(fresh, old);
+      assertShiftsArrive(fresh, old);
 
       // Each owner loses everything in turn, and its partner invites it again.
       for (Link link : links) {
@@ -99,6 +101,25 @@ class ReleasedPartnerIT {
     for (String kind : List.of("estimate", "adjust")) {
       owner.run(kind + " --withdraw " + columns(owner.run(kind + " --list -f csv"), "id").get(0));
     }
+  }
+
+  /** To a copy of 0.5.0, a shift is a deletion and a put, and an approval is a note. */
+  private static void assertShiftsArrive(Site owner, Site old) throws InterruptedException {
+    String rows = "get -f csv --raw -v air_temperature --scope local -s ";
+    List<String> before = columns(owner.run(rows + "fresh/B"), "time");
+    owner.run("shift fresh/B --to 2024-01-01T12:00Z --by -1h");
+    owner.run("approve fresh/B --to 2024-01-02");
+    assertThat(columns(owner.run(rows + "fresh/B"), "time")).isNotEqualTo(before);
+    Supplier<?> same =
+        () ->
+            assertThat(old.run(rows + "fresh@fresh/B").replace("fresh@fresh,", "fresh,"))
+                .isEqualTo(owner.run(rows + "fresh/B"));
+    eventually("the shift", same);
+    for (String kind : List.of("approve", "shift")) {
+      owner.run(kind + " --withdraw " + columns(owner.run(kind + " --list -f csv"), "id").get(0));
+    }
+    assertThat(columns(owner.run(rows + "fresh/B"), "time")).isEqualTo(before);
+    eventually("its withdrawal", same);
   }
 
   private static void join(Site invited, Site inviter, String invitation, String options) {

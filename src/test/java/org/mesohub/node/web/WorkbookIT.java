@@ -188,7 +188,9 @@ class WorkbookIT {
   void marksEveryValueIfTheChecksFailed() throws Exception {
     var options = new StatisticsOptions();
     options.indices = DailyWorkbook.INDICES;
-    var book = new DailyWorkbook(new IndexRequest(options, 0), Map.of(), null, new SuspectTimes(), Map.of());
+    var book =
+        new DailyWorkbook(
+            new IndexRequest(options, 0), Map.of(), null, new SuspectTimes(), Map.of());
     var key = new StationKey("x", "S");
     double[] values = {9, Double.NaN, 0};
     var day = new StatisticsRow(key, "2024-05-01", "Z", TimeRange.ALL, "", "", values, 1, "");
@@ -213,7 +215,8 @@ class WorkbookIT {
     var options = new StatisticsOptions();
     options.indices = DailyWorkbook.INDICES;
     var book =
-        new DailyWorkbook(new IndexRequest(options, 0), Map.of(), Map.of(), new SuspectTimes(), Map.of());
+        new DailyWorkbook(
+            new IndexRequest(options, 0), Map.of(), Map.of(), new SuspectTimes(), Map.of());
     assertThatThrownBy(() -> book.add(Collections.nCopies(1_048_576, null)))
         .hasMessageContaining("at most 1,048,575 rows");
   }

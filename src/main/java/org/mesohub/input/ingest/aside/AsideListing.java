@@ -1,18 +1,19 @@
 package org.mesohub.input.ingest.aside;
 
-import org.mesohub.api.StationEdits;
-import org.mesohub.observation.VariableDictionary;
-import org.jspecify.annotations.Nullable;
 import java.util.Comparator;
-import org.mesohub.observation.CellState;
-import org.mesohub.observation.StationKey;
-import org.mesohub.observation.ColumnVector;
-import org.mesohub.observation.Decimal;
-import org.mesohub.storage.segment.VersionBatch;
-import org.mesohub.proto.v1.AsideResponse;
-import org.mesohub.observation.Day;
-import org.mesohub.observation.station.Approval;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.StationEdits;
+import org.mesohub.observation.CellState;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.station.Approval;
+import org.mesohub.proto.v1.AsideResponse;
+import org.mesohub.storage.segment.VersionBatch;
+
 /** Describes some rows that were set aside, within the limits of a response. */
 final class AsideListing {
   /** Keeps a response with long texts small. */
@@ -23,14 +24,20 @@ final class AsideListing {
   private final AsideResponse.Builder response = AsideResponse.newBuilder();
   private final TreeMap<Key, AsideResponse.Group.Builder> groups =
       new TreeMap<>(
-          Comparator.comparing(Key::station).thenComparing(Key::source).thenComparing(Key::approval));
+          Comparator.comparing(Key::station)
+              .thenComparing(Key::source)
+              .thenComparing(Key::approval));
 
   /**
    * @param station the current id
    * @param approval null if none holds the row back
    */
   void add(
-      VersionBatch rows, int row, StationKey station, @Nullable Approval approval, long sentMicros) {
+      VersionBatch rows,
+      int row,
+      StationKey station,
+      @Nullable Approval approval,
+      long sentMicros) {
     long time = rows.rows().timeMicros()[row];
     var key =
         new Key(station, rows.originAt(row).source(), approval == null ? "" : approval.edit().id());

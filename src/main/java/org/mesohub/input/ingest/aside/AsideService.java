@@ -1,38 +1,40 @@
 package org.mesohub.input.ingest.aside;
 
-import org.mesohub.proto.v1.AsideRequest.Action;
-import java.util.Optional;
-import org.mesohub.proto.internal.v1.Entry;
-import org.mesohub.observation.ObservationBatch;
-import org.mesohub.storage.catalog.CatalogueState;
-import org.mesohub.storage.segment.VersionBatch;
-import org.mesohub.storage.scan.ChunkSource;
-import org.mesohub.storage.catalog.ObjectIndex;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.BitSet;
-import org.mesohub.storage.catalog.AsideObjects;
-import java.util.function.Supplier;
-import org.mesohub.query.local.Pins;
-import org.mesohub.observation.station.Shifts;
-import java.util.function.Predicate;
-import org.mesohub.cluster.raft.CatalogueLog;
-import org.mesohub.input.ingest.RunUpload;
-import org.mesohub.storage.segment.Sorter;
-import org.mesohub.observation.StationKey;
 import java.util.List;
-import org.mesohub.api.ApiException;
-import org.mesohub.input.ingest.NetworkRules;
-import org.mesohub.support.concurrent.Optimistic;
-import org.mesohub.observation.station.Renames;
-import org.mesohub.observation.station.Approval;
-import org.mesohub.storage.segment.Chunk;
-import org.mesohub.api.StationEdits;
-import org.mesohub.storage.segment.Batches;
-import org.mesohub.storage.catalog.StoredObject;
-import org.mesohub.proto.internal.v1.CommitRecord;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.StationEdits;
+import org.mesohub.cluster.raft.CatalogueLog;
+import org.mesohub.input.ingest.NetworkRules;
+import org.mesohub.input.ingest.RunUpload;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.station.Approval;
+import org.mesohub.observation.station.Renames;
+import org.mesohub.observation.station.Shifts;
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.proto.v1.AsideRequest.Action;
 import org.mesohub.proto.v1.AsideResponse;
+import org.mesohub.query.local.Pins;
+import org.mesohub.storage.catalog.AsideObjects;
+import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.storage.catalog.ObjectIndex;
+import org.mesohub.storage.catalog.StoredObject;
+import org.mesohub.storage.scan.ChunkSource;
+import org.mesohub.storage.segment.Batches;
+import org.mesohub.storage.segment.Chunk;
+import org.mesohub.storage.segment.Sorter;
+import org.mesohub.storage.segment.VersionBatch;
+import org.mesohub.support.concurrent.Optimistic;
+
 /**
  * Lists, applies and discards the rows that puts have set aside. Rows are stored before their
  * object is removed, so an interrupted request loses none, and can be repeated. Blocks; for one
@@ -112,16 +114,17 @@ public record AsideService(
 
   /**
    * Networks may have been renamed, and rows shifted, since these were set aside. They rank by that
-   * moment, so that a value which was put later prevails.
+   * moment, so that a value which was put later prevails, or else just above what a shift has
+   * moved.
    */
   private VersionBatch atPresentKeys(CatalogueState state, VersionBatch stored, long sentMicros) {
     ObservationBatch rows = networks.canonical(stored.rows());
-    Shifts shifts = state.edits().shifts();
-    return new VersionBatch(
-        Batches.withTimes(
-            rows, row -> shifts.moved(rows.stationAt(row), rows.timeMicros()[row], sentMicros)),
-        stored.origins().stream().map(origin -> origin.rewritten(sentMicros)).toList(),
-        stored.origin());
+    IntFunction<Shifts.Place> place =
+        row ->
+            state.edits().shifts().moved(rows.stationAt(row), rows.timeMicros()[row], sentMicros);
+    return VersionBatch.of(
+        Batches.withTimes(rows, row -> place.apply(row).timeMicros()),
+        row -> stored.originAt(row).rewritten(place.apply(row).sinceMicros()));
   }
 
   private static VersionBatch pick(VersionBatch all, IntStream rows) {

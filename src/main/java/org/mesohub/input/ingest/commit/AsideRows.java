@@ -1,29 +1,32 @@
 package org.mesohub.input.ingest.commit;
 
-import org.mesohub.observation.ObservationBatch;
-import org.mesohub.storage.catalog.CatalogueState;
-import org.mesohub.storage.segment.VersionBatch;
 import java.util.ArrayList;
-import org.mesohub.observation.notice.PutCode;
 import java.util.BitSet;
-import org.mesohub.observation.Day;
-import java.util.Map;
-import java.util.List;
-import org.mesohub.input.ingest.RunUpload;
-import org.mesohub.observation.Wording;
-import org.mesohub.observation.ColumnVector;
-import org.mesohub.storage.segment.RowKey;
 import java.util.HashMap;
-import org.jspecify.annotations.Nullable;
-import org.mesohub.storage.segment.Batches;
-import org.mesohub.storage.catalog.StoredObject;
-import org.mesohub.observation.Assignment;
-import org.mesohub.observation.notice.Notice;
-import java.util.stream.IntStream;
-import org.mesohub.observation.station.Approvals;
-import org.mesohub.observation.station.Approval;
+import java.util.List;
+import java.util.Map;
 import java.util.function.ObjIntConsumer;
-/** Sets aside the rows of a commit that must wait for a curator, in {@link AsideObjects}. Blocks. */
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.input.ingest.RunUpload;
+import org.mesohub.observation.Assignment;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.Wording;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.PutCode;
+import org.mesohub.observation.station.Approval;
+import org.mesohub.observation.station.Approvals;
+import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.storage.catalog.StoredObject;
+import org.mesohub.storage.segment.Batches;
+import org.mesohub.storage.segment.RowKey;
+import org.mesohub.storage.segment.VersionBatch;
+
+/**
+ * Sets aside the rows of a commit that must wait for a curator, in {@link AsideObjects}. Blocks.
+ */
 final class AsideRows {
   private final Approvals approvals;
   private final @Nullable RunUpload upload;
@@ -44,7 +47,9 @@ final class AsideRows {
     this.nowMicros = Math.max(nowMicros, basis.timeMicros());
   }
 
-  /** Sets aside the changes of the rows that would change a final period, and returns those rows. */
+  /**
+   * Sets aside the changes of the rows that would change a final period, and returns those rows.
+   */
   BitSet takeFinal(ComparedRows compared) {
     var taken = new BitSet();
     VersionBatch changed = compared.diff().changed();

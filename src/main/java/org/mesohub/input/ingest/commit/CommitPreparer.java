@@ -1,11 +1,8 @@
 package org.mesohub.input.ingest.commit;
 
-import org.mesohub.storage.catalog.ObjectIndex;
-import java.util.BitSet;
-import org.mesohub.storage.segment.Batches;
-import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.input.ingest.IngestLimits;
@@ -30,6 +28,7 @@ import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.DayDelta;
 import org.mesohub.query.local.Pins;
 import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.storage.catalog.ObjectIndex;
 import org.mesohub.storage.catalog.RunRef;
 import org.mesohub.storage.scan.ComparedPut;
 import org.mesohub.storage.scan.FoundRows;
@@ -39,6 +38,7 @@ import org.mesohub.storage.scan.KnownKeys;
 import org.mesohub.storage.scan.PutKeys;
 import org.mesohub.storage.scan.QueryEngine;
 import org.mesohub.storage.scan.StoredVersions;
+import org.mesohub.storage.segment.Batches;
 import org.mesohub.storage.segment.Block;
 import org.mesohub.storage.segment.Chunk;
 import org.mesohub.storage.segment.ChunkSummary;
@@ -210,7 +210,9 @@ public final class CommitPreparer {
     var preparation = new Preparation(basis, List.of(source), dryRun, rows.withdrawals());
     if (rows instanceof PutRows.Stamped stamped) {
       return preparation.run(
-          stamped.wereAside() ? p -> p.addAside(stamped.batch()) : p -> p.addStamped(stamped.batch()));
+          stamped.wereAside()
+              ? p -> p.addAside(stamped.batch())
+              : p -> p.addStamped(stamped.batch()));
     }
     if (rows instanceof PutRows.Sorted sorted) {
       return preparation.run(p -> p.addSorted(sorted.batch().rows(), sorted.found()));
@@ -435,10 +437,7 @@ public final class CommitPreparer {
               .edits()
               .rules()
               .adjustments()
-              .select(
-                  times,
-                  List.of(),
-                  Set.copyOf(chunk.networks()))
+              .select(times, List.of(), Set.copyOf(chunk.networks()))
               .isEmpty()
           && (!source.origin().licence().isEmpty()
               || chunk.networks().stream().noneMatch(licences.get()::containsKey));

@@ -2,6 +2,7 @@ package org.mesohub.input.ingest.commit;
 
 import org.mesohub.storage.segment.PutChanges;
 import org.mesohub.storage.segment.VersionBatch;
+
 /**
  * Some rows of the puts of a commit, with what they would change.
  *

@@ -1,32 +1,33 @@
 package org.mesohub.input.ingest.commit;
 
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashSet;
-import org.mesohub.storage.scan.StoredVersions;
-import org.mesohub.observation.ObservationBatch;
-import org.mesohub.input.ingest.buffer.Fingerprint;
-import org.mesohub.storage.segment.VersionBatch;
-import org.mesohub.storage.segment.PutCounts;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.mesohub.observation.notice.PutCode;
-import java.util.Set;
-import java.util.BitSet;
-import java.util.Objects;
-import org.mesohub.observation.station.Shifts;
-import java.util.Comparator;
-import java.util.Map;
-import java.util.List;
-import org.mesohub.observation.Wording;
-import java.util.LinkedHashMap;
-import org.mesohub.observation.station.Shift;
-import org.mesohub.storage.segment.RowKey;
-import java.util.TreeMap;
-import org.mesohub.storage.segment.Batches;
-import org.mesohub.storage.segment.RowHistory;
-import org.mesohub.observation.station.Edit;
 import java.util.stream.IntStream;
+import org.mesohub.input.ingest.buffer.Fingerprint;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.ValueKind;
-import java.util.Arrays;
+import org.mesohub.observation.Wording;
+import org.mesohub.observation.notice.PutCode;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Shift;
+import org.mesohub.observation.station.Shifts;
+import org.mesohub.storage.scan.StoredVersions;
+import org.mesohub.storage.segment.Batches;
+import org.mesohub.storage.segment.PutCounts;
+import org.mesohub.storage.segment.RowHistory;
+import org.mesohub.storage.segment.RowKey;
+import org.mesohub.storage.segment.VersionBatch;
+
 /**
  * Finds the rows of a commit that still have the wrong clock which a {@link Shift} has corrected.
  * The times alone cannot tell, since a correction by hand has the right clock. So the rows of a put
@@ -83,7 +84,8 @@ final class FormerTimes {
       return taken;
     }
     ObservationBatch rows = compared.rows().rows();
-    var concerned = new TreeMap<Shift, IntStream.Builder>(Comparator.comparing(Shift::edit, Edit.ORDER));
+    var concerned =
+        new TreeMap<Shift, IntStream.Builder>(Comparator.comparing(Shift::edit, Edit.ORDER));
     for (int row = 0; row < changed.rows().rows(); row++) {
       at(changed.rows(), row).forEach(shift -> concerned.putIfAbsent(shift, IntStream.builder()));
     }
@@ -114,6 +116,9 @@ final class FormerTimes {
 
     private final BitSet inPlace = new BitSet();
 
+    /** The rows that were stored at their own times, whatever has become of their values since. */
+    private final BitSet known = new BitSet();
+
     Period(Shift shift, ComparedRows compared, int[] positions) {
       this.shift = shift;
       this.positions = positions;
@@ -133,23 +138,24 @@ final class FormerTimes {
     private RowKey shifted(int row) {
       RowKey key = own(row);
       long since = shift.edit().stamp().timeMicros();
-      return new RowKey(key.station(), shifts.moved(key.station(), key.timeMicros(), since));
+      return new RowKey(
+          key.station(), shifts.moved(key.station(), key.timeMicros(), since).timeMicros());
     }
 
     void judge(BitSet taken, Consumer<VersionBatch> news) {
       for (int from = 0; from < positions.length; from += ROWS_MAX) {
         compare(from, Math.min(from + ROWS_MAX, positions.length));
       }
-      Set<RowKey> movedKeys = moved.stream().mapToObj(this::own).collect(Collectors.toSet());
+      Set<RowKey> knownKeys = known.stream().mapToObj(this::own).collect(Collectors.toSet());
       IntStream.Builder others = IntStream.builder();
       for (int row = 0; row < positions.length; row++) {
         Evidence put = evidenceOf(row);
         if (!put.hasWrongClock()) {
           put.undecided += inPlace.get(row) ? 0 : 1;
-        } else if (moved.get(row)) {
+        } else if (known.get(row)) {
           taken.set(positions[row]);
           put.repeated++;
-        } else if (!inPlace.get(row) && !movedKeys.contains(own(row))) {
+        } else if (!inPlace.get(row) && !knownKeys.contains(own(row))) {
           // A time that the file has twice was repeated by the clock after it was put back.
           taken.set(positions[row]);
           put.setAside++;
@@ -176,7 +182,9 @@ final class FormerTimes {
         Evidence put = evidenceOf(row);
         RowHistory there = Objects.requireNonNull(histories.get(shifted(row)));
         moved.set(row, there.has(rows, row));
-        inPlace.set(row, Objects.requireNonNull(histories.get(own(row))).has(rows, row));
+        RowHistory here = Objects.requireNonNull(histories.get(own(row)));
+        inPlace.set(row, here.has(rows, row));
+        known.set(row, moved.get(row) || here.had(rows, row));
         put.atShiftedTimes += moved.get(row) ? 1 : 0;
         put.atOwnTimes += inPlace.get(row) ? 1 : 0;
         if (moved.get(row) && !inPlace.get(row)) {

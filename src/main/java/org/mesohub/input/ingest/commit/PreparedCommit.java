@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.commit;
 
-import org.mesohub.storage.catalog.StoredObject;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -12,6 +11,7 @@ import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.DayDelta;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.catalog.RunRef;
+import org.mesohub.storage.catalog.StoredObject;
 import org.mesohub.storage.scan.ComparedPut;
 import org.mesohub.storage.scan.PutKeys;
 import org.mesohub.storage.segment.Conflicts;

@@ -1,7 +1,5 @@
 package org.mesohub.input.ingest.commit;
 
-import org.mesohub.storage.catalog.StoredObject;
-import org.mesohub.storage.catalog.AsideObjects;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,8 +26,10 @@ import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.Repeats;
 import org.mesohub.query.local.Blocking;
 import org.mesohub.query.local.Pins;
+import org.mesohub.storage.catalog.AsideObjects;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.catalog.RunBodies;
+import org.mesohub.storage.catalog.StoredObject;
 import org.mesohub.storage.catalog.TokenWindow;
 import org.mesohub.storage.store.RejectStore;
 import org.mesohub.storage.store.RejectStore.Rejected;

@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.commit;
 
-import org.mesohub.observation.Wording;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.input.ingest.buffer.Fingerprint;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.Wording;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.PutCode;
 import org.mesohub.proto.internal.v1.Repeats;
@@ -140,8 +140,6 @@ public final class RepeatedValues {
   }
 
   private static Stream<Notice> notice(PutCode code, long count, String thing) {
-    return count == 0
-        ? Stream.empty()
-        : Stream.of(code.of(Wording.count(count, thing)));
+    return count == 0 ? Stream.empty() : Stream.of(code.of(Wording.count(count, thing)));
   }
 }

@@ -1,9 +1,7 @@
 package org.mesohub.input.ingest.commit;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadMeanings;
 import org.mesohub.observation.ObservationBatch;

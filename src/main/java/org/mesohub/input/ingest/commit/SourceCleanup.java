@@ -131,7 +131,12 @@ public record SourceCleanup(
     var spared = new SparedRows(state.edits().approvals());
     // The input cannot say which of its rows a shift has moved.
     Set<Long> shifts =
-        state.edits().shifts().all().map(one -> one.edit().stamp().commit()).collect(Collectors.toSet());
+        state
+            .edits()
+            .shifts()
+            .all()
+            .map(one -> one.edit().stamp().commit())
+            .collect(Collectors.toSet());
     try (VersionCursor windows = input.windows(Origin.local(source, ""))) {
       var removal =
           new SourceRemoval(source, Long.MAX_VALUE, windows, stored.rank(), puts::hasNetwork)

@@ -1,15 +1,16 @@
 package org.mesohub.input.ingest.commit;
 
-import org.jspecify.annotations.Nullable;
-import org.mesohub.storage.segment.Batches;
-import org.mesohub.observation.ObservationBatch;
-import java.util.stream.Collectors;
-import org.mesohub.storage.segment.SourceRemoval;
 import java.util.Set;
-import org.mesohub.storage.segment.VersionBatch;
-import org.mesohub.storage.segment.RowKey;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.station.Approvals;
+import org.mesohub.storage.segment.Batches;
+import org.mesohub.storage.segment.RowKey;
+import org.mesohub.storage.segment.SourceRemoval;
+import org.mesohub.storage.segment.VersionBatch;
+
 /** Keeps a replacing put from removing anything of a final period. */
 final class SparedRows {
   private final Approvals approvals;

@@ -71,11 +71,7 @@ public record StationPut(EditWriter writer, RejectStore rejects) {
     CommitRecord.Builder record = PutOutcomes.record(info).setKind(CommitRecord.Kind.STATIONS);
     Done done =
         writer.commit(
-            state,
-            batch,
-            diff.shortened(ListDiff.surplusMax(state.edits())),
-            command,
-            record);
+            state, batch, diff.shortened(ListDiff.surplusMax(state.edits())), command, record);
     return done == null ? null : PutOutcomes.of(info, tally, done.getCommit());
   }
 

@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.sensor;
 
-import org.mesohub.input.ingest.FinalPeriods;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.input.ingest.Committer;
+import org.mesohub.input.ingest.FinalPeriods;
 import org.mesohub.input.ingest.Leases;
 import org.mesohub.input.ingest.NetworkRules;
 import org.mesohub.input.ingest.RunUpload;

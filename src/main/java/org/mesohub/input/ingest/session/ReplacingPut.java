@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.session;
 
-import org.mesohub.observation.Wording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +19,7 @@ import org.mesohub.input.ingest.commit.PutInfo;
 import org.mesohub.input.ingest.commit.SourceCleanup;
 import org.mesohub.input.ingest.commit.SourceCleanup.Survey;
 import org.mesohub.input.ingest.station.FileNames;
+import org.mesohub.observation.Wording;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.PutCode;
 import org.mesohub.query.local.ApiErrors;

@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.station;
 
-import org.mesohub.proto.v1.AsideResponse;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
@@ -38,6 +37,7 @@ import org.mesohub.observation.station.Join;
 import org.mesohub.observation.station.Ledger;
 import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.observation.station.Renames;
+import org.mesohub.proto.v1.AsideResponse;
 import org.mesohub.query.local.ApiErrors;
 import org.mesohub.query.local.Retrieval;
 import org.mesohub.storage.catalog.CatalogueState;
@@ -149,7 +149,9 @@ public record EditService(
           Predicate<StationKey> selected = selected(filter, ledger.renames());
           Map<Edit, String> warnings =
               filter.kinds().equals(Set.of("rename"))
-                  ? earlierRenames.apply(new StoredVersions(writer.engine(), state)).warnings(selected)
+                  ? earlierRenames
+                      .apply(new StoredVersions(writer.engine(), state))
+                      .warnings(selected)
                   : Map.of();
           return (filter.withdrawn() ? ledger.all() : ledger.inForce())
               .stream()

@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.station;
 
-import org.mesohub.storage.scan.QueryEngine;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toList;
@@ -39,6 +38,7 @@ import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.catalog.EditBatch;
 import org.mesohub.storage.catalog.Snapshots;
 import org.mesohub.storage.catalog.StationPages;
+import org.mesohub.storage.scan.QueryEngine;
 import org.mesohub.storage.segment.ChunkId;
 import org.mesohub.storage.store.ChunkStore;
 import org.mesohub.support.concurrent.Optimistic;
@@ -197,7 +197,9 @@ public record EditWriter(
 
   private static EditBatch stored(Stamp stamp, List<Edit> edits, RunUpload upload) {
     Map<Boolean, List<Edit>> byEntry =
-        edits.stream().collect(partitioningBy(edit -> edit.change() instanceof Change.Entry && !edit.bindsPuts()));
+        edits.stream()
+            .collect(
+                partitioningBy(edit -> edit.change() instanceof Change.Entry && !edit.bindsPuts()));
     List<Edit> entries = Objects.requireNonNull(byEntry.get(true));
     if (entries.size() <= INLINE_BYTES_MAX / 16
         && new EditBatch(stamp, entries, List.of(), 0).toProto().getSerializedSize()

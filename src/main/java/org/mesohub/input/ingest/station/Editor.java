@@ -1,7 +1,5 @@
 package org.mesohub.input.ingest.station;
 
-import org.mesohub.observation.station.Approval;
-import org.mesohub.observation.station.Shift;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,11 +22,13 @@ import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.rules.EditCheck;
 import org.mesohub.observation.rules.Overlaps;
 import org.mesohub.observation.rules.Target;
+import org.mesohub.observation.station.Approval;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.EditScope;
 import org.mesohub.observation.station.HistoryBuilder;
 import org.mesohub.observation.station.Ledger;
+import org.mesohub.observation.station.Shift;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.CommitRecord.Kind;
 import org.mesohub.proto.internal.v1.CommitRows;

@@ -1,32 +1,33 @@
 package org.mesohub.input.ingest.station;
 
-import java.util.HashSet;
-import org.mesohub.observation.station.Description.Field;
-import org.mesohub.storage.scan.StoredVersions;
-import org.mesohub.storage.catalog.CatalogueState;
-import org.mesohub.input.ingest.FinalPeriods;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import org.mesohub.observation.station.Period;
-import org.mesohub.observation.rules.Target;
-import org.mesohub.observation.rules.RulePeriod;
-import org.mesohub.query.local.DescribedStations;
-import org.mesohub.observation.station.Ledger;
-import java.util.List;
-import org.mesohub.observation.StationKey;
 import java.util.Deque;
-import java.util.LinkedHashMap;
-import org.mesohub.observation.station.Join;
-import java.util.stream.Stream;
-import org.mesohub.observation.TimeRange;
 import java.util.HashMap;
-import org.mesohub.observation.station.Change;
-import org.mesohub.observation.Column;
-import org.mesohub.observation.station.Edit;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Stream;
+import org.mesohub.input.ingest.FinalPeriods;
 import org.mesohub.observation.Assignment;
-import org.mesohub.observation.station.GaugeKind;
-import org.mesohub.observation.station.RecordHistory;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.rules.RulePeriod;
+import org.mesohub.observation.rules.Target;
 import org.mesohub.observation.station.Approval;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Description.Field;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.GaugeKind;
+import org.mesohub.observation.station.Join;
+import org.mesohub.observation.station.Ledger;
+import org.mesohub.observation.station.Period;
+import org.mesohub.observation.station.RecordHistory;
+import org.mesohub.query.local.DescribedStations;
+import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.storage.scan.StoredVersions;
+
 /** Refuses the edits that would change what a final period shows. Blocks. */
 final class FinalEdits {
   private final EditWriter writer;
@@ -82,7 +83,8 @@ final class FinalEdits {
   private List<Edit> changedRules(List<Edit> gone, List<Edit> come) {
     var entered = new LinkedHashMap<List<Object>, Deque<Edit>>();
     rules(come, after)
-        .forEach(rule -> entered.computeIfAbsent(start(rule), absent -> new ArrayDeque<>()).add(rule));
+        .forEach(
+            rule -> entered.computeIfAbsent(start(rule), absent -> new ArrayDeque<>()).add(rule));
     var changed = new ArrayList<Edit>();
     for (Edit old : rules(gone, before).toList()) {
       Edit again = entered.getOrDefault(start(old), new ArrayDeque<>()).poll();

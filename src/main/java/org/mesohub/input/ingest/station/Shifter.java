@@ -1,48 +1,49 @@
 package org.mesohub.input.ingest.station;
 
-import java.util.Optional;
-import java.util.function.LongSupplier;
-import org.mesohub.storage.scan.StoredVersions;
-import org.mesohub.observation.station.Stamp;
-import java.util.LongSummaryStatistics;
-import org.mesohub.storage.catalog.CatalogueState;
-import org.mesohub.observation.rules.ShiftedRules;
-import org.mesohub.observation.notice.ChangeCode;
-import org.mesohub.api.Commits;
-import java.util.function.Function;
-import org.mesohub.storage.catalog.RunBodies;
-import org.mesohub.proto.internal.v1.RecordedPut;
-import java.util.Objects;
-import java.util.function.IntFunction;
-import org.mesohub.observation.Timestamps;
-import org.mesohub.api.StationEdits.Request;
-import org.mesohub.input.ingest.commit.PutGroupCommit;
-import java.util.function.Supplier;
-import org.mesohub.query.local.Pins;
-import org.mesohub.proto.internal.v1.Done;
-import java.util.Map;
 import java.util.List;
-import org.mesohub.api.ApiException;
-import org.mesohub.input.ingest.RunUpload;
-import org.mesohub.observation.StationKey;
-import org.mesohub.observation.Wording;
-import org.mesohub.observation.station.Shift;
-import org.mesohub.support.concurrent.Optimistic;
-import org.mesohub.observation.station.EditScope;
-import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.station.Renames;
-import org.mesohub.observation.station.Change;
-import org.jspecify.annotations.Nullable;
-import org.mesohub.input.ingest.Committer;
-import org.mesohub.input.ingest.Space;
-import org.mesohub.api.StationEdits.Outcome;
-import org.mesohub.input.ingest.Leases;
-import org.mesohub.observation.station.Edit;
-import org.mesohub.observation.notice.Notice;
-import org.mesohub.proto.internal.v1.CommitRecord;
-import org.mesohub.api.ApiException.Reason;
-import org.mesohub.proto.internal.v1.CommitRows;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.ApiException.Reason;
+import org.mesohub.api.Commits;
+import org.mesohub.api.StationEdits.Outcome;
+import org.mesohub.api.StationEdits.Request;
+import org.mesohub.input.ingest.Committer;
+import org.mesohub.input.ingest.Leases;
+import org.mesohub.input.ingest.RunUpload;
+import org.mesohub.input.ingest.Space;
+import org.mesohub.input.ingest.commit.PutGroupCommit;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.Wording;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.rules.ShiftedRules;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.EditScope;
+import org.mesohub.observation.station.Renames;
+import org.mesohub.observation.station.Shift;
+import org.mesohub.observation.station.Stamp;
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.CommitRows;
+import org.mesohub.proto.internal.v1.Done;
+import org.mesohub.proto.internal.v1.RecordedPut;
+import org.mesohub.query.local.Pins;
+import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.storage.catalog.RunBodies;
+import org.mesohub.storage.scan.StoredVersions;
+import org.mesohub.support.concurrent.Optimistic;
+
 /**
  * Moves the rows of a period, in one commit with the {@link Shift} and the rules that follow them.
  * Blocks.
@@ -190,7 +191,8 @@ public record Shifter(
     Edit stored = batch.getFirst();
     Stamp stamp =
         stored.stamp().committed(done.getCommit(), state.edits().nextTime(done.getTimeUs()));
-    return new Outcome(done.getCommit(), List.of(stored.stamped(stamp, stored.index())), 0, summary);
+    return new Outcome(
+        done.getCommit(), List.of(stored.stamped(stamp, stored.index())), 0, summary);
   }
 
   /** Whether it is in force already. Refuses one that would move some rows twice by one amount. */
@@ -245,6 +247,8 @@ public record Shifter(
         Wording.count(times.getCount(), "row"),
         Timestamps.format(times.getMin()),
         Timestamps.format(times.getMin() + shift.micros()),
-        entered == 0 ? "" : ", and enters " + Wording.count(entered, "rule") + " again for the new times");
+        entered == 0
+            ? ""
+            : ", and enters " + Wording.count(entered, "rule") + " again for the new times");
   }
 }

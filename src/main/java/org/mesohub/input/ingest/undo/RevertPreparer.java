@@ -1,10 +1,5 @@
 package org.mesohub.input.ingest.undo;
 
-import org.mesohub.observation.ObservationBatch;
-import org.mesohub.input.ingest.FinalPeriods;
-import org.mesohub.observation.station.Approvals;
-import org.mesohub.observation.station.Approval;
-import org.mesohub.observation.Column;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -15,8 +10,13 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Commits;
+import org.mesohub.input.ingest.FinalPeriods;
 import org.mesohub.input.ingest.commit.DayTally;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.station.Approval;
+import org.mesohub.observation.station.Approvals;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.DayDelta;
 import org.mesohub.proto.internal.v1.Entry;
@@ -70,7 +70,7 @@ final class RevertPreparer {
         day,
         networks,
         batch -> {
-          RevertDiff.Result result = 
+          RevertDiff.Result result =
               survey.diff().apply(batch, tombstones, this::countRetained, this::requireOpen);
           VersionBatch restored = result.written();
           if (restored != null) {
@@ -134,7 +134,8 @@ final class RevertPreparer {
           .addAllNetworks(written.networks())
           .setCondemnEpoch(basis.condemnEpoch());
     }
-    ShiftReverts.withdrawal(basis, request).ifPresent(edits -> command.getRowsBuilder().setEdits(edits));
+    ShiftReverts.withdrawal(basis, request)
+        .ifPresent(edits -> command.getRowsBuilder().setEdits(edits));
     return Entry.newBuilder()
         .setHeededCommit(basis.commit())
         .setRevertRows(command)

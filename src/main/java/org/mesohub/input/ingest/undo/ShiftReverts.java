@@ -1,22 +1,23 @@
 package org.mesohub.input.ingest.undo;
 
-import java.util.Optional;
-import org.mesohub.api.Commits;
-import org.mesohub.storage.catalog.EditBatch;
-import org.mesohub.observation.station.Shifts;
-import org.mesohub.observation.ObservationBatch;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.mesohub.api.ApiException.Reason;
+import org.mesohub.api.Commits;
 import org.mesohub.input.ingest.station.EditReverts;
 import org.mesohub.input.ingest.station.EditWriter;
-import org.mesohub.observation.station.Edit;
-import org.mesohub.storage.catalog.CatalogueState;
-import org.mesohub.storage.segment.VersionBatch;
-import java.util.BitSet;
-import org.mesohub.observation.station.Shift;
-import org.mesohub.api.ApiException.Reason;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
-import java.util.stream.Stream;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Shift;
+import org.mesohub.observation.station.Shifts;
 import org.mesohub.proto.internal.v1.EditsDelta;
+import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.storage.catalog.EditBatch;
+import org.mesohub.storage.segment.VersionBatch;
+
 /** What shifts add to a revert of rows. */
 final class ShiftReverts {
   private ShiftReverts() {}
@@ -49,6 +50,7 @@ final class ShiftReverts {
       throw new Refusals(request)
           .because(Reason.FORBIDDEN, "it needs the right 'curate'; use a token that has it");
     }
+    Shift.of(any).ifPresent(shift -> requireLast(state, request, shift));
     List<Edit> batch =
         EditWriter.batch(
             List.of(Edit.withdrawal(any.station().network(), any.stamp().batch(), "")),
@@ -59,6 +61,20 @@ final class ShiftReverts {
             .setBasis(state.edits().commit())
             .addBatches(new EditBatch(batch.getFirst().stamp(), batch, List.of(), 1).toProto())
             .build());
+  }
+
+  /** The rows that return must not land on those of a later shift. */
+  private static void requireLast(CatalogueState state, Commits.Revert request, Shift shift) {
+    for (Shift later : state.edits().shifts().of(shift.edit().station())) {
+      if (Edit.ORDER.compare(later.edit(), shift.edit()) > 0
+          && shift.edit().overlaps(later.moved(later.period()))) {
+        throw new Refusals(request)
+            .because(
+                Reason.INVALID,
+                "shift %s has moved rows into its period since; withdraw that first"
+                    .formatted(later.edit().id()));
+      }
+    }
   }
 
   /**
