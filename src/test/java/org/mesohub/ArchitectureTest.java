@@ -84,7 +84,7 @@ class ArchitectureTest {
       api: proto heap observation station format segment placement catalog scan store statistics overview routing;
       api.settings: proto hash concurrent tls observation station format catalog raft routing api;
       api.admission: heap api;
-      api.access: hash net observation station rules segment catalog scan store overview routing api;
+      api.access: proto hash net observation station rules segment catalog scan store overview routing api;
       api.config: proto hash heap disk tls observation station format placement catalog scan raft statistics api;
       query.local: heap concurrent disk observation station rules segment catalog scan store raft statistics api admission;
       query.cache: hash heap concurrent observation scan routing api;

@@ -20,7 +20,6 @@ import org.mesohub.storage.segment.VersionBatch;
 import org.mesohub.storage.segment.VersionCursor;
 
 /** Refuses what would change the stored values of a final period. Blocks. */
-@Internal
 public final class FinalPeriods {
   /** Selects the stored cells that a change concerns. */
   public interface Cells {

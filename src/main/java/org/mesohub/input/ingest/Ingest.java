@@ -82,7 +82,7 @@ import org.mesohub.input.ingest.station.EditReverts;
 import org.mesohub.input.ingest.station.EditService;
 import org.mesohub.input.ingest.station.EditWriter;
 import org.mesohub.input.ingest.station.FileNames;
-import org.mesohub.input.ingest.station.Shifter;
+import org.mesohub.input.ingest.shift.Shifter;
 import org.mesohub.input.ingest.undo.CommitService;
 import org.mesohub.input.ingest.undo.OtherReadings;
 import org.mesohub.input.ingest.undo.Reverter;
@@ -531,7 +531,7 @@ public final class Ingest implements AutoCloseable {
             committer,
             space,
             clockMicros,
-            revert -> commitService().run(revert)),
+            revert -> commitService().run(revert))::run,
         request ->
             Future.fromCompletionStage(
                 CompletableFuture.supplyAsync(() -> aside.run(request), reverts),

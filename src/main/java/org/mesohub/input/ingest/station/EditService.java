@@ -48,13 +48,14 @@ import org.mesohub.storage.scan.StoredVersions;
 /**
  * Implements {@link StationEdits}. Changes need the leader; reads are as fresh as those of rows.
  *
+ * @param shifts runs a request that makes or withdraws a shift; empty for any other. Blocks.
  * @param changes runs one request at a time
  */
 public record EditService(
     Vertx vertx,
     EditWriter writer,
     Reranker ranks,
-    Shifter shifts,
+    Function<Request, Optional<Outcome>> shifts,
     Function<Aside, Future<AsideResponse>> asides,
     Retrieval retrieval,
     Executor changes,
@@ -94,7 +95,7 @@ public record EditService(
             CompletableFuture.supplyAsync(
                 () -> {
                   writer.catalogue().confirmed();
-                  return shifts.run(named).orElseGet(() -> commit(named));
+                  return shifts.apply(named).orElseGet(() -> commit(named));
                 },
                 changes),
             vertx.getOrCreateContext()));

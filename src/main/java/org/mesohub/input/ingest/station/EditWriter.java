@@ -112,7 +112,7 @@ public record EditWriter(
     return isSupported(state, Snapshots.levelOf(edits));
   }
 
-  void requireSupported(CatalogueState state, List<Edit> edits) {
+  public void requireSupported(CatalogueState state, List<Edit> edits) {
     if (!isSupported(state, edits)) {
       throw ApiException.unavailable(
           "not every member is known to support public notes and reasons, flags by value, drifts, estimates, approvals or shifts; nothing was stored: start and upgrade all members");

@@ -39,7 +39,7 @@ import org.mesohub.storage.catalog.Snapshots;
 import org.mesohub.storage.scan.StoredVersions;
 
 /** One attempt to commit the edits of a request, without those that change nothing. Blocks. */
-final class Editor {
+public final class Editor {
   private static final int WARNINGS_MAX = 10;
 
   private final EditWriter writer;
@@ -263,7 +263,7 @@ final class Editor {
   }
 
   /** Refuses an edit that is invalid, or beyond the networks of its request. */
-  static Edit checked(Request request, Edit edit) {
+  public static Edit checked(Request request, Edit edit) {
     if (!request.networks().test(edit.station().network())) {
       throw forbidden(edit.station().network());
     }

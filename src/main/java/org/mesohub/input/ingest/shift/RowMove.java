@@ -1,4 +1,4 @@
-package org.mesohub.input.ingest.station;
+package org.mesohub.input.ingest.shift;
 
 import java.util.ArrayList;
 import java.util.Collection;

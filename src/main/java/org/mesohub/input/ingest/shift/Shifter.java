@@ -1,5 +1,7 @@
-package org.mesohub.input.ingest.station;
+package org.mesohub.input.ingest.shift;
 
+import org.mesohub.input.ingest.station.EditWriter;
+import org.mesohub.input.ingest.station.EditReverts;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -20,6 +22,7 @@ import org.mesohub.input.ingest.Committer;
 import org.mesohub.input.ingest.Leases;
 import org.mesohub.input.ingest.RunUpload;
 import org.mesohub.input.ingest.Space;
+import org.mesohub.input.ingest.station.Editor;
 import org.mesohub.input.ingest.commit.PutGroupCommit;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -63,7 +66,7 @@ public record Shifter(
   private static final long SECOND = 1_000_000;
 
   /** Runs a request that makes or withdraws a shift; empty for any other. */
-  Optional<Outcome> run(Request request) {
+  public Optional<Outcome> run(Request request) {
     if (request.edits().stream().anyMatch(edit -> Shift.of(edit).isPresent())) {
       return Optional.of(shift(allowed(request)));
     }
