@@ -120,13 +120,13 @@ class WorkbookIT {
   void marksWhatIsNoPlainValue() throws Exception {
     assertThat(lines(http.get(MAY, OPS).expect(200).bytes()))
         .startsWith(
-            "Station|Date|High (°C)|Low (°C)|Rain (mm)|Note|Station id",
-            "=1+<2>|2024-05-01|23.0 as 0.0|0.0 as 0.0|||other/H",
-            "=1+<2>|2024-05-02|29.0 as 0.0\\*|24.0 as 0.0\\*||High incomplete; Low incomplete|other/H",
-            "=1+<2>|2024-05-03|||||other/H",
-            "G|2024-05-01|||0.0 as \\T|Rain trace|uni/G",
-            "G|2024-05-02|||||uni/G",
-            "G|2024-05-03|||25.4 as 0.0||uni/G")
+            "Station|Date|High (°C)|Low (°C)|Rain (mm)|Note|Station id|Status",
+            "=1+<2>|2024-05-01|23.0 as 0.0|0.0 as 0.0|||other/H|provisional",
+            "=1+<2>|2024-05-02|29.0 as 0.0\\*|24.0 as 0.0\\*||High incomplete; Low incomplete|other/H|provisional",
+            "=1+<2>|2024-05-03|||||other/H|provisional",
+            "G|2024-05-01|||0.0 as \\T|Rain trace|uni/G|provisional",
+            "G|2024-05-02|||||uni/G|provisional",
+            "G|2024-05-03|||25.4 as 0.0||uni/G|provisional")
         .contains(
             "=1+<2>|other/H, time zone Asia/Tokyo",
             "OLD|uni/OLD, no values",
@@ -140,7 +140,7 @@ class WorkbookIT {
     Path file = folder.resolve("may.xlsx");
     cli.ok("workbook -n uni --from 2024-05-01 --to 2024-05-04 --units english -o " + file);
     assertThat(lines(Files.readAllBytes(file)))
-        .contains("G|2024-05-03|||1.0 as 0.00||uni/G")
+        .contains("G|2024-05-03|||1.0 as 0.00||uni/G|provisional")
         .isEqualTo(lines(http.get(MAY + "&network=uni&units=english", OPS).expect(200).bytes()));
   }
 
@@ -178,10 +178,10 @@ class WorkbookIT {
     cli.ok("flag -v air_temperature --reason test -s y/S --from 2023 --as suspect");
     assertThat(lines(http.get("/workbook.xlsx?network=x,y", OPS).expect(200).bytes()))
         .contains(
-            "S (x/S)|2023-05-01|11.0 as 0.0||1.0 as 0.0\\?|Rain suspect|x/S",
-            "S (x/S)|2023-05-02|12.0 as 0.0||2.0 as 0.0||x/S",
-            "S (x/S)|2023-05-03|13.0 as 0.0||3.0 as 0.0\\?|Rain suspect|x/S",
-            "S (y/S)|2023-05-01|14.0 as 0.0\\?||4.0 as 0.0|High suspect|y/S");
+            "S (x/S)|2023-05-01|11.0 as 0.0||1.0 as 0.0\\?|Rain suspect|x/S|provisional",
+            "S (x/S)|2023-05-02|12.0 as 0.0||2.0 as 0.0||x/S|provisional",
+            "S (x/S)|2023-05-03|13.0 as 0.0||3.0 as 0.0\\?|Rain suspect|x/S|provisional",
+            "S (y/S)|2023-05-01|14.0 as 0.0\\?||4.0 as 0.0|High suspect|y/S|provisional");
   }
 
   @Test
@@ -199,7 +199,7 @@ class WorkbookIT {
     file.write(book.finish(new AnswerSources(), id -> null, List.of(), 0));
     assertThat(lines(file.toByteArray()))
         .contains(
-            "S|2024-05-01|9.0 as 0.0\\?||0.0 as 0.0\\?|High not checked; Rain not checked|x/S");
+            "S|2024-05-01|9.0 as 0.0\\?||0.0 as 0.0\\?|High not checked; Rain not checked|x/S|provisional");
   }
 
   @Test
@@ -232,7 +232,7 @@ class WorkbookIT {
           .put(GAUGE.getBytes(StandardCharsets.UTF_8));
       clusters.settle();
       assertThat(lines(a.get(MAY + "&network=uni").expect(200).bytes()))
-          .contains("G|2024-05-03|||25.4 as 0.0||uni/G", "Licence of uni|ODbL-1.0");
+          .contains("G|2024-05-03|||25.4 as 0.0||uni/G|provisional", "Licence of uni|ODbL-1.0");
     }
   }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.shift;
 
+import org.mesohub.observation.notice.Argument;
 import org.mesohub.input.ingest.station.EditWriter;
 import org.mesohub.input.ingest.station.EditReverts;
 import java.util.List;
@@ -244,12 +245,16 @@ public record Shifter(
         .toList();
   }
 
+  private static Argument time(long micros) {
+    return new Argument.Time(micros, Timestamps.format(micros));
+  }
+
   private static Notice summary(Shift shift, LongSummaryStatistics times, List<Edit> rules) {
     long entered = rules.stream().filter(edit -> edit.change() instanceof Change.Rule).count();
     return ChangeCode.ROWS_SHIFTED.of(
         Wording.count(times.getCount(), "row"),
-        Timestamps.format(times.getMin()),
-        Timestamps.format(times.getMin() + shift.micros()),
+        time(times.getMin()),
+        time(times.getMin() + shift.micros()),
         entered == 0
             ? ""
             : ", and enters " + Wording.count(entered, "rule") + " again for the new times");
