@@ -1,7 +1,6 @@
 package org.mesohub.input.ingest;
 
 import java.util.function.Predicate;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.observation.Assignment;
 import org.mesohub.observation.CellState;

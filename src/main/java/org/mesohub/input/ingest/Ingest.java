@@ -77,12 +77,12 @@ import org.mesohub.input.ingest.session.ReplacingPut;
 import org.mesohub.input.ingest.session.RereadingPut;
 import org.mesohub.input.ingest.session.StationDictionaryPool;
 import org.mesohub.input.ingest.session.StreamingPutSession;
+import org.mesohub.input.ingest.shift.Shifter;
 import org.mesohub.input.ingest.station.EditCopies;
 import org.mesohub.input.ingest.station.EditReverts;
 import org.mesohub.input.ingest.station.EditService;
 import org.mesohub.input.ingest.station.EditWriter;
 import org.mesohub.input.ingest.station.FileNames;
-import org.mesohub.input.ingest.shift.Shifter;
 import org.mesohub.input.ingest.undo.CommitService;
 import org.mesohub.input.ingest.undo.OtherReadings;
 import org.mesohub.input.ingest.undo.Reverter;
@@ -526,12 +526,13 @@ public final class Ingest implements AutoCloseable {
         editWriter,
         reverter::rerank,
         new Shifter(
-            editWriter,
-            reverter.uploads(),
-            committer,
-            space,
-            clockMicros,
-            revert -> commitService().run(revert))::run,
+                editWriter,
+                reverter.uploads(),
+                committer,
+                space,
+                clockMicros,
+                revert -> commitService().run(revert))
+            ::run,
         request ->
             Future.fromCompletionStage(
                 CompletableFuture.supplyAsync(() -> aside.run(request), reverts),

@@ -56,8 +56,7 @@ public enum ChangeCode implements Code {
   UNKNOWN_EDIT(
       Severity.ERROR,
       "there is no edit '{id}' to withdraw",
-      Remedy.of(
-          "'mesohub flag --list' and 'mesohub adjust --list' show the ids", "reload the page")),
+      Remedy.of("--list shows the ids, as in 'mesohub flag --list'", "reload the page")),
   RENAMED_WITHOUT_JOIN(
       Severity.ERROR,
       "{station} was renamed without a join",

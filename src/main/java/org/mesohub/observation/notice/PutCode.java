@@ -418,6 +418,12 @@ public enum PutCode implements Code {
       Remedy.of(
           "see them at their corrected times with 'mesohub aside', and store them with 'mesohub aside --apply'",
           "to store them at their corrected times, choose “Rows set aside” on the station's page")),
+  MOVED_ROWS_KEPT(
+      Severity.WARNING,
+      "set aside: {rows} that would overwrite earlier ones of this source, which shift {shift} has moved by {amount}",
+      Remedy.of(
+          "if the clock is still wrong, withdraw the shift, run 'mesohub aside --apply' and shift again; otherwise only apply them",
+          "if the clock is still wrong, withdraw the shift, store them under “Rows set aside” and shift again; otherwise only store them")),
   ROWS_IN_SHIFTED_PERIOD(
       Severity.WARNING,
       "stored at the times given: {rows} of a period whose clock shift {shift} has corrected by {amount}",

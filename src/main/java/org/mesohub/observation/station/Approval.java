@@ -74,6 +74,26 @@ public record Approval(Edit edit, ZoneId zone) {
     return periods;
   }
 
+  /**
+   * The approvals that still hold for a reader of a partner's station, whose own rules may have
+   * changed the approved values.
+   *
+   * @param rules that apply to the station
+   */
+  public static List<Approval> unaltered(List<Approval> approvals, List<Edit> rules) {
+    List<Edit> readers = rules.stream().filter(Approval::isOfReader).toList();
+    return approvals.stream()
+        .filter(one -> readers.stream().noneMatch(rule -> rule.overlaps(one.period())))
+        .toList();
+  }
+
+  /** The owner gets such a rule with the reader's question, and so without a commit. */
+  private static boolean isOfReader(Edit rule) {
+    return Ledger.partnerNetwork(rule).isEmpty()
+        ? rule.stamp().commit() == 0
+        : rule.stamp().cluster().isEmpty();
+  }
+
   /** Whether some {@link #finalPeriods} include all of a range. */
   public static boolean isFinal(List<TimeRange> periods, TimeRange range) {
     return periods.stream().anyMatch(one -> one.intersect(range).equals(range));

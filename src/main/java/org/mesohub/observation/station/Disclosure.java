@@ -130,10 +130,7 @@ public record Disclosure(
 
   /** The attributes that say how to read the values go with them. */
   public boolean showsAttribute(String name) {
-    return isWhole
-        || attributes.contains(name)
-        || name.equals(Period.INTERVAL)
-        || GaugeKind.isAttribute(name);
+    return isWhole || attributes.contains(name) || Period.isOfReading(name);
   }
 
   /** What it shows of an edit, which keeps its id; empty for nothing. */

@@ -20,7 +20,7 @@ public record Period(
     List<Sensor> sensors)
     implements Located {
   /** The attribute that says how often a station reports. */
-  static final String INTERVAL = "interval";
+  private static final String INTERVAL = "interval";
 
   /** All times, with nothing but a description. */
   public static Period always(Description description) {
@@ -85,5 +85,10 @@ public record Period(
     all.putAll(update);
     all.values().removeIf(String::isEmpty);
     return all.equals(update) ? update : Map.copyOf(all);
+  }
+
+  /** Whether an attribute says how to read the station's values. */
+  public static boolean isOfReading(String attribute) {
+    return attribute.equals(INTERVAL) || GaugeKind.isAttribute(attribute);
   }
 }

@@ -36,6 +36,13 @@ public final class Shifts {
         .toList();
   }
 
+  /** Those that may have moved a row to a time. */
+  public List<Shift> into(StationKey id, long timeMicros) {
+    return of(renames.current(id, timeMicros)).stream()
+        .filter(shift -> shift.moved(shift.period()).contains(timeMicros))
+        .toList();
+  }
+
   /**
    * Where a row is.
    *

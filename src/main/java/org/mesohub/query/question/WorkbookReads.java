@@ -14,6 +14,7 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.observation.notice.ReadCode;
 import org.mesohub.observation.station.Approval;
+import org.mesohub.observation.station.Edit;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.Quality;
@@ -71,10 +72,7 @@ final class WorkbookReads {
    * stations. If the checks fail, it adds a notice instead.
    */
   Future<StationResults> describe(List<StationInfo> listed, StationResults into) {
-    for (StationInfo station : listed) {
-      into.names.put(station.key(), station.name());
-      into.finalPeriods.put(station.key(), Approval.finalPeriods(Approval.in(station.history())));
-    }
+    listed.forEach(station -> into.names.put(station.key(), station.name()));
     var done =
         new CompletableFuture<Void>().completeOnTimeout(null, CHECK_SECONDS_MAX, TimeUnit.SECONDS);
     closed.whenComplete((value, failure) -> done.complete(null));
@@ -92,7 +90,26 @@ final class WorkbookReads {
         .andThen(ended -> done.complete(null))
         .map(into.events::addAll)
         .otherwise(e -> into.notices.add(ReportFindings.unchecked(e)))
-        .map(into);
+        .compose(checked -> addFinalPeriods(listed, daily, into));
+  }
+
+  private Future<StationResults> addFinalPeriods(
+      List<StationInfo> listed, StatisticsOptions daily, StationResults into) {
+    if (listed.stream().allMatch(station -> Approval.in(station.history()).isEmpty())) {
+      return Future.succeededFuture(into);
+    }
+    return context
+        .rules(daily.asOfCommit)
+        .map(rules -> {
+          var byStation = rules.stream().collect(Collectors.groupingBy(Edit::station));
+          for (StationInfo station : listed) {
+            List<Edit> own = byStation.getOrDefault(station.key(), List.of());
+            into.finalPeriods.put(
+                station.key(),
+                Approval.finalPeriods(Approval.unaltered(Approval.in(station.history()), own)));
+          }
+          return into;
+        });
   }
 
   /** Reads marked rows, since neither anonymous readers nor peers can list the flags. */

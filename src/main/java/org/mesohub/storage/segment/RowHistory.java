@@ -110,9 +110,22 @@ public final class RowHistory {
    * @param names gives a source the name that its sender gave it
    */
   public boolean hasSource(Origin origin, UnaryOperator<String> names) {
+    return hasSource(origin, names, one -> !one.isDeleted);
+  }
+
+  /**
+   * Whether a commit has moved a version of an origin's source here, where that source had not
+   * stored anything itself.
+   */
+  public boolean hasOnlyMoved(long commit, Origin origin, UnaryOperator<String> names) {
+    return hasSource(origin, names, one -> !one.isDeleted && one.origin.commit() == commit)
+        && !hasSource(origin, names, one -> one.origin.commit() != commit);
+  }
+
+  private boolean hasSource(Origin origin, UnaryOperator<String> names, Predicate<Version> among) {
     String name = names.apply(origin.source());
     return versions.stream()
-        .filter(one -> !one.isDeleted)
+        .filter(among)
         .map(one -> names.apply(one.origin.source()))
         .anyMatch(own -> own.equals(name) || RepeatRule.isPathOf(own, name));
   }

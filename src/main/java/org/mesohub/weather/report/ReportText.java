@@ -132,7 +132,8 @@ final class ReportText {
 
   /** Whether the period is final, and who has approved it. */
   private String status() {
-    List<Approval> approvals = provenance.site().approvals();
+    List<Approval> approvals =
+        Approval.unaltered(provenance.site().approvals(), relevant(provenance.rules()).toList());
     String approved =
         approvals.stream()
             .map(Approval::edit)
@@ -154,7 +155,10 @@ final class ReportText {
         .map(part -> "from " + time(part.fromMicros()) + " until " + time(part.toMicros()))
         .reduce((earlier, later) -> earlier + " and " + later)
         .map(parts -> "Provisional, but final " + parts + ": " + approved)
-        .orElse("Provisional: not approved");
+        .orElse(
+            provenance.site().approvals().stream().map(Approval::edit).anyMatch(this::isInPeriod)
+                ? "Provisional: rules that the owner has not approved apply"
+                : "Provisional: not approved");
   }
 
   /** The moves in the period. One at midnight UTC was entered as a date. */

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.access.Client;
 
@@ -188,6 +189,7 @@ class ApprovalIT {
             "delete --yes --purge -n lab --from=2024-06-02T10:00Z --to=2024-06-02T11:00Z",
             "revert --yes --source=lock",
             "station set LOCK --time-zone=Asia/Tokyo",
+            "station set LOCK --attribute=interval=10min",
             "station remove LOCK",
             "station rename OTHER LOCK --join")) {
       assertThat(cli.refused(command, "")).as(command).contains("is final", approval);
@@ -242,16 +244,7 @@ class ApprovalIT {
             "lab,SIGN,provisional,,2024-06-02T00:00:00Z",
             "lab,SIGN,final,2024-06-02T00:00:00Z,2024-06-03T00:00:00Z",
             "lab,SIGN,provisional,2024-06-03T00:00:00Z,");
-    Path book = folder.resolve("days.xlsx");
-    cli.ok("workbook -s SIGN --from=2024-06-01 --to=2024-06-04 -o " + book);
-    try (var zip = FileSystems.newFileSystem(book)) {
-      assertThat(
-              Pattern.compile("final|provisional")
-                  .matcher(Files.readString(zip.getPath("xl/worksheets/sheet1.xml")))
-                  .results()
-                  .map(MatchResult::group))
-          .containsExactly("provisional", "final", "provisional");
-    }
+    assertThat(statuses(cli, "SIGN")).containsExactly("provisional", "final", "provisional");
 
     String signed = cli.ok("approve -s SIGN --from=2024-06 --to=2024-07");
     assertThat(node.page("/report.html?station=SIGN&month=2024-06")).contains("Final: approved on");
@@ -314,6 +307,78 @@ class ApprovalIT {
     cli.ok("aside -s MIXED --apply");
     assertThat(temperature("MIXED", "2024-06-02T15:00")).isEqualTo("20.0");
     assertThat(temperature("MIXED", "2024-06-02T16:00")).isEqualTo("20.5");
+  }
+
+  @Test
+  void a_logger_whose_clock_is_still_behind_does_not_overwrite_its_moved_rows() {
+    put("BEHIND", "logger", hour -> hour < 10 ? ramp(hour) : null);
+    String shifted = cli.ok("shift -s BEHIND --to=2024-06-02 --by=2h");
+    String moved = rows("BEHIND");
+
+    assertThat(put("BEHIND", "logger", hour -> hour == 10 || hour == 11 ? ramp(hour) : null))
+        .contains("set aside: 2 rows that would overwrite");
+    assertThat(rows("BEHIND")).isEqualTo(moved);
+    cli.ok(
+        "put - --network=lab --station=BEHIND --source=logger --replace",
+        table(hour -> hour < 10 ? ramp(hour) : null));
+    assertThat(rows("BEHIND")).isEqualTo(moved);
+
+    cli.ok("shift --withdraw=" + id(shifted));
+    cli.ok("aside -s BEHIND --apply");
+    cli.ok("shift -s BEHIND --to=2024-06-02 --by=2h");
+    assertThat(rows("BEHIND")).startsWith(moved).endsWith("T13:00:00Z,5.5,1\n");
+  }
+
+  @Test
+  void the_sensors_of_a_final_period_can_change_only_for_later_input() {
+    cli.ok(
+        "put - --network=tips --station=TIPS --column=tips=lwe_thickness_of_precipitation_amount[mm]*0.2",
+        "time,tips\n2024-06-02T12:00Z,3\n");
+    approve("TIPS");
+    String set = "sensors set tips/TIPS tips=lwe_thickness_of_precipitation_amount[mm]*0.3";
+    assertThat(cli.refused(set + " --apply", "")).contains("is final");
+    cli.ok(set);
+    assertThat(rows("TIPS")).endsWith("Z,0.6\n");
+  }
+
+  @Test
+  void a_partner_gets_the_status_unless_its_own_rules_change_the_values(@TempDir Path data)
+      throws Exception {
+    try (var clusters = new Federation(data, List.of("owner", "other"))) {
+      var owner = new Client(clusters.start("owner", "").port(), "");
+      var partner = new Client(clusters.start("other", "").port(), "");
+      owner.ok("put - --network=lab --station=SHARED", table(hour -> "10,1"));
+      owner.ok("approve -s SHARED --from=2024-06 --to=2024-07 --reason=secret");
+      String invitation = owner.ok("peer invite other --share=lab --allow=copy").strip();
+      partner.ok("peer join " + invitation + " --proxy=none");
+      String report = "report -f table -s SHARED --month=2024-06";
+      String flag = "flag -s SHARED -v temp --from=2024-06-02 --to=2024-06-03 --as=bad --reason=x";
+      for (String scope : List.of("", " --scope=local")) {
+        NodeFixture.eventually(
+            "the report", () -> assertThat(partner.ok(report + scope)).contains("Final: approved"));
+        assertThat(statuses(partner, "SHARED" + scope)).containsOnly("final");
+        String flagged = partner.ok(flag);
+        assertThat(partner.ok(report + scope)).contains("Provisional: rules that the owner");
+        assertThat(statuses(partner, "SHARED" + scope)).containsOnly("provisional");
+        partner.ok("flag --withdraw=" + id(flagged));
+        partner.ok("peer copy owner lab");
+      }
+      assertThat(partner.ok("approve --list -f csv")).contains("SHARED").doesNotContain("secret");
+      assertThat(partner.refused("approve -s SHARED --to=2024-08", "")).contains("only its owner");
+    }
+  }
+
+  /** Those of the three days in a workbook. */
+  private static List<String> statuses(Client client, String station) throws IOException {
+    Path book = Files.createTempDirectory(folder, "book").resolve("days.xlsx");
+    client.ok("workbook --from=2024-06-01 --to=2024-06-04 -o " + book + " -s " + station);
+    try (var zip = FileSystems.newFileSystem(book)) {
+      return Pattern.compile("final|provisional")
+          .matcher(Files.readString(zip.getPath("xl/worksheets/sheet1.xml")))
+          .results()
+          .map(MatchResult::group)
+          .toList();
+    }
   }
 
   @Test

@@ -52,6 +52,7 @@ final class FormerTimes {
     long repeated;
     long setAside;
     long undecided;
+    long overwriting;
 
     Evidence(int put, Shift shift) {
       this.put = put;
@@ -74,8 +75,8 @@ final class FormerTimes {
   }
 
   /**
-   * Returns the rows with a wrong clock. Those that are not stored at their shifted times yet go to
-   * a sink with those times.
+   * Returns the rows with a wrong clock. Those that are new go to a sink, with their shifted times
+   * if they lie in the period of a shift.
    */
   BitSet take(ComparedRows compared, Consumer<VersionBatch> news) {
     var taken = new BitSet();
@@ -97,7 +98,59 @@ final class FormerTimes {
     concerned.forEach((shift, within) ->
         new Period(shift, compared, within.build().filter(row -> !taken.get(row)).toArray())
             .judge(taken, news));
+    takeOverwriting(compared, taken, news);
     return taken;
+  }
+
+  /**
+   * Takes the new rows of a source whose times a shift has given to its earlier ones, as when its
+   * clock is still behind.
+   */
+  private void takeOverwriting(ComparedRows compared, BitSet taken, Consumer<VersionBatch> news) {
+    VersionBatch rows = compared.rows();
+    ObservationBatch changed = Objects.requireNonNull(compared.diff().changed()).rows();
+    Set<RowKey> keys = new HashSet<>();
+    for (int row = 0; row < changed.rows(); row++) {
+      if (!shifts.into(changed.stationAt(row), changed.timeMicros()[row]).isEmpty()) {
+        keys.add(RowKey.of(changed, row));
+      }
+    }
+    int[] suspects =
+        IntStream.range(0, keys.isEmpty() ? 0 : compared.putOf().length)
+            .filter(row -> !taken.get(row) && keys.contains(RowKey.of(rows.rows(), row)))
+            .toArray();
+    IntStream.Builder found = IntStream.builder();
+    for (int from = 0; from < suspects.length; from += ROWS_MAX) {
+      int[] some = Arrays.copyOfRange(suspects, from, Math.min(from + ROWS_MAX, suspects.length));
+      Map<RowKey, RowHistory> histories =
+          new RowHistories(store)
+              .of(
+                  Arrays.stream(some)
+                      .mapToObj(row -> RowKey.of(rows.rows(), row))
+                      .distinct()
+                      .toList());
+      for (int row : some) {
+        RowKey key = RowKey.of(rows.rows(), row);
+        RowHistory here = Objects.requireNonNull(histories.get(key));
+        for (Shift shift : shifts.into(key.station(), key.timeMicros())) {
+          long commit = shift.edit().stamp().commit();
+          if (!taken.get(row)
+              && here.hasOnlyMoved(commit, rows.originAt(row), Fingerprint::fileName)
+              && !here.has(rows, row)) {
+            taken.set(row);
+            found.add(row);
+            evidenceOf(compared.putOf()[row], shift).overwriting++;
+          }
+        }
+      }
+    }
+    int[] picks = found.build().toArray();
+    news.accept(Batches.gather(rows, picks, picks.length));
+  }
+
+  private Evidence evidenceOf(int put, Shift shift) {
+    return evidence.computeIfAbsent(
+        List.of(put, shift.edit().id()), absent -> new Evidence(put, shift));
   }
 
   private List<Shift> at(ObservationBatch rows, int row) {
@@ -126,11 +179,6 @@ final class FormerTimes {
       this.putOf = Arrays.stream(positions).map(row -> compared.putOf()[row]).toArray();
     }
 
-    private Evidence evidenceOf(int row) {
-      return evidence.computeIfAbsent(
-          List.of(putOf[row], shift.edit().id()), absent -> new Evidence(putOf[row], shift));
-    }
-
     private RowKey own(int row) {
       return RowKey.of(rows.rows(), row);
     }
@@ -149,7 +197,7 @@ final class FormerTimes {
       Set<RowKey> knownKeys = known.stream().mapToObj(this::own).collect(Collectors.toSet());
       IntStream.Builder others = IntStream.builder();
       for (int row = 0; row < positions.length; row++) {
-        Evidence put = evidenceOf(row);
+        Evidence put = evidenceOf(putOf[row], shift);
         if (!put.hasWrongClock()) {
           put.undecided += inPlace.get(row) ? 0 : 1;
         } else if (known.get(row)) {
@@ -179,7 +227,7 @@ final class FormerTimes {
       }
       Map<RowKey, RowHistory> histories = new RowHistories(store).of(keys);
       for (int row = from; row < to; row++) {
-        Evidence put = evidenceOf(row);
+        Evidence put = evidenceOf(putOf[row], shift);
         RowHistory there = Objects.requireNonNull(histories.get(shifted(row)));
         moved.set(row, there.has(rows, row));
         RowHistory here = Objects.requireNonNull(histories.get(own(row)));
@@ -216,7 +264,9 @@ final class FormerTimes {
       if (one.setAside > 0) {
         tally = tally.with(PutCode.FORMER_TIMES_SET_ASIDE.of(rows(one.setAside), id, amount));
       }
-      if (one.undecided > 0 && one.atOwnTimes == 0) {
+      if (one.overwriting > 0) {
+        tally = tally.with(PutCode.MOVED_ROWS_KEPT.of(rows(one.overwriting), id, amount));
+      } else if (one.undecided > 0 && one.atOwnTimes == 0) {
         tally = tally.with(PutCode.ROWS_IN_SHIFTED_PERIOD.of(rows(one.undecided), id, amount));
       }
       tallies[one.put] = tally;

@@ -80,9 +80,20 @@ public final class OwnPuts {
   private final LongSummaryStatistics otherPeriod = new LongSummaryStatistics();
   private boolean isUnclear;
 
+  /** The commits of shifts. A file cannot say which of its rows they have moved, so those stay. */
+  private final Set<Long> shifts;
+
   private OwnPuts(StoredVersions stored, PutOptions put, PutRows input) {
     this.stored = stored;
     this.source = put.source();
+    this.shifts =
+        stored
+            .at()
+            .edits()
+            .shifts()
+            .all()
+            .map(one -> one.edit().stamp().commit())
+            .collect(Collectors.toSet());
     Predicate<String> limit = put.keepOtherNetworks() ? input.networks()::contains : any -> true;
     this.networks = limit.and(put.scope()::permits);
     try (VersionCursor windows = input.windows(Origin.local(source, ""))) {
@@ -217,7 +228,9 @@ public final class OwnPuts {
   }
 
   private boolean isOfSource(Origin origin) {
-    return origin.cluster().isEmpty() && origin.source().equals(source);
+    return origin.cluster().isEmpty()
+        && origin.source().equals(source)
+        && !shifts.contains(origin.commit());
   }
 
   private Notice ofOthers(PutCode code) {

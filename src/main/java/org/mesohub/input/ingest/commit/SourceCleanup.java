@@ -129,18 +129,10 @@ public record SourceCleanup(
     var ranges = new DeletionRanges(TOMBSTONES_MAX, SELECTORS_MAX);
     var corrected = new DayTally();
     var spared = new SparedRows(state.edits().approvals());
-    // The input cannot say which of its rows a shift has moved.
-    Set<Long> shifts =
-        state
-            .edits()
-            .shifts()
-            .all()
-            .map(one -> one.edit().stamp().commit())
-            .collect(Collectors.toSet());
     try (VersionCursor windows = input.windows(Origin.local(source, ""))) {
       var removal =
           new SourceRemoval(source, Long.MAX_VALUE, windows, stored.rank(), puts::hasNetwork)
-              .withCommits(commit -> puts.hasCommit(commit) && !shifts.contains(commit))
+              .withCommits(puts::hasCommit)
               .withRenamed(state.edits().ledger().renames().renamed());
       for (Map.Entry<Day, DayEntry> entry : state.days().entrySet()) {
         Day day = entry.getKey();

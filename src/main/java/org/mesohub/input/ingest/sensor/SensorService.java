@@ -249,7 +249,7 @@ public final class SensorService implements Sensors {
     ValueCorrector.Job job = job(plan, list, period, request);
     forEachTable(job, "", store::check);
     try {
-      ValueCorrector.Result result = corrector.preview(job);
+      ValueCorrector.Result result = corrector.preview(job, request.getApply());
       String collision = result.collision();
       if (collision != null && request.getApply()) {
         throw ValueCorrector.refusal(collision);

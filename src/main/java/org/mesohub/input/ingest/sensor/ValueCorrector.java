@@ -83,8 +83,23 @@ public record ValueCorrector(
   record Result(SetSensorsResponse response, @Nullable String collision, long basis) {}
 
   Result preview(Job job) {
+    return preview(job, false);
+  }
+
+  /**
+   * @param isApplied whether the values are to move, which those of a final period cannot
+   */
+  Result preview(Job job, boolean isApplied) {
     try (Pins.Pinned pinned = writer.pins().pin(writer.catalogue()::state)) {
-      ValueMove move = read(pinned.state(), job, rows -> {});
+      ValueMove move =
+          read(
+              pinned.state(),
+              job,
+              versions -> {
+                if (isApplied) {
+                  FinalPeriods.requireOpen(pinned.state(), versions.rows());
+                }
+              });
       return result(pinned.state(), move, new FollowingRules(pinned.state(), move, job.period), 0);
     }
   }
@@ -130,6 +145,7 @@ public record ValueCorrector(
               state,
               job,
               versions -> {
+                FinalPeriods.requireOpen(state, versions.rows());
                 tally.changed(versions.rows(), new boolean[versions.rows().rows()]);
                 rows.addAndGet(versions.rows().rows());
                 upload.add(versions);
@@ -189,7 +205,6 @@ public record ValueCorrector(
           for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
             VersionBatch moved = move.next(batch);
             if (moved != null) {
-              FinalPeriods.requireOpen(state, moved.rows());
               sink.accept(moved);
             }
           }

@@ -1,8 +1,5 @@
 package org.mesohub.input.ingest.shift;
 
-import org.mesohub.observation.notice.Argument;
-import org.mesohub.input.ingest.station.EditWriter;
-import org.mesohub.input.ingest.station.EditReverts;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -23,12 +20,15 @@ import org.mesohub.input.ingest.Committer;
 import org.mesohub.input.ingest.Leases;
 import org.mesohub.input.ingest.RunUpload;
 import org.mesohub.input.ingest.Space;
-import org.mesohub.input.ingest.station.Editor;
 import org.mesohub.input.ingest.commit.PutGroupCommit;
+import org.mesohub.input.ingest.station.EditReverts;
+import org.mesohub.input.ingest.station.EditWriter;
+import org.mesohub.input.ingest.station.Editor;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.Wording;
+import org.mesohub.observation.notice.Argument;
 import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.rules.ShiftedRules;

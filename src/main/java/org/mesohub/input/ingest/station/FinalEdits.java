@@ -19,7 +19,6 @@ import org.mesohub.observation.station.Approval;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Description.Field;
 import org.mesohub.observation.station.Edit;
-import org.mesohub.observation.station.GaugeKind;
 import org.mesohub.observation.station.Join;
 import org.mesohub.observation.station.Ledger;
 import org.mesohub.observation.station.Period;
@@ -176,7 +175,7 @@ final class FinalEdits {
     return change instanceof Change.Withdraw
         || (change instanceof Change.Describe fields
             && (fields.sets(Field.TIME_ZONE)
-                || fields.attributes().keySet().stream().anyMatch(GaugeKind::isAttribute)));
+                || fields.attributes().keySet().stream().anyMatch(Period::isOfReading)));
   }
 
   private static boolean readsDifferently(RecordHistory was, RecordHistory now, TimeRange range) {
@@ -187,10 +186,10 @@ final class FinalEdits {
         .anyMatch(time -> !reading(was.at(time)).equals(reading(now.at(time))));
   }
 
-  /** The records that decide the days and the totals of a station: its zone and its gauges. */
+  /** The records that decide the days and the statistics of a station. */
   private static List<Object> reading(Period period) {
-    var gauges = new HashMap<>(period.attributes());
-    gauges.keySet().removeIf(name -> !GaugeKind.isAttribute(name));
-    return List.of(period.description().get(Field.TIME_ZONE), gauges);
+    var attributes = new HashMap<>(period.attributes());
+    attributes.keySet().removeIf(name -> !Period.isOfReading(name));
+    return List.of(period.description().get(Field.TIME_ZONE), attributes);
   }
 }

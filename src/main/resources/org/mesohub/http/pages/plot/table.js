@@ -109,7 +109,8 @@ function reportCells(column) {
 
 /** @type {(series: Series, zone: Zone) => HTMLElement[]} */
 export function reportTable(series, zone) {
-  const { time, columns } = series;
+  const { time } = series;
+  const columns = series.columns.filter(({ variable: id }) => id !== "failed_checks"); // each cell has its own marks
   const cells = columns.map(reportCells);
   return [
     pagedTable(

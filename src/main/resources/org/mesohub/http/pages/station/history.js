@@ -132,15 +132,18 @@ function events({ periods = [], notes = [] }, { stations: [station], zone, edits
     };
   });
   // Whoever may list the edits finds approvals and shifts among the rules.
-  const remarks = notes.filter((one) => !edits?.some((edit) => edit.id === one.id && isRuleEdit(edit))).map((one) => {
-    const [kind, ...lines] = noteParts(one);
-    const { from, to } = periodOf(one);
-    return {
-      time: from,
-      title: `${one.stamp?.author ? `${kind} by ${one.stamp.author}` : kind}${edits && one.isPublic ? " (public)" : ""}`,
-      lines: kind === "Note" ? lines : [...lines, periodText({ from, to: kind === "Maintenance" ? to + 1 : to }, zone)],
-    };
-  });
+  const remarks = notes
+    .filter((one) => !edits?.some((edit) => edit.id === one.id && isRuleEdit(edit)))
+    .map((one) => {
+      const [kind, ...lines] = noteParts(one);
+      const { from, to } = periodOf(one);
+      return {
+        time: from,
+        title: `${one.stamp?.author ? `${kind} by ${one.stamp.author}` : kind}${edits && one.isPublic ? " (public)" : ""}`,
+        lines:
+          kind === "Note" ? lines : [...lines, periodText({ from, to: kind === "Maintenance" ? to + 1 : to }, zone)],
+      };
+    });
   return [...changes.filter(({ lines }) => lines.length), ...remarks].sort((a, b) => a.time - b.time || 0).reverse();
 }
 

@@ -107,7 +107,9 @@ export async function asideDialog(key, { stations: [station] }) {
   let outcome = "";
   await formDialog(`Rows set aside: ${titleOf(station)}`, {
     fields: [
-      note("These rows would have changed a final period, or had a wrong clock. Values that were uploaded after them prevail."),
+      note(
+        "These rows would have changed a final period, or had a wrong clock. Values that were uploaded after them prevail.",
+      ),
       ...asideList(found, stationZone(station)),
       { name: "action", label: "Action", options },
     ],
