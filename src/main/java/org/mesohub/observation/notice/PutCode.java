@@ -426,7 +426,7 @@ public enum PutCode implements Code {
           "if the clock is still wrong, withdraw the shift, store them under “Rows set aside” and shift again; otherwise only store them")),
   ROWS_IN_SHIFTED_PERIOD(
       Severity.WARNING,
-      "stored at the times given: {rows} of a period whose clock shift {shift} has corrected by {amount}",
+      "taken at the times given: {rows} of a period whose clock shift {shift} has corrected by {amount}",
       Remedy.of(
           "if they have the same wrong clock, revert this put and withdraw the shift, then put and shift again",
           "if they have the same wrong clock, undo this upload and withdraw the shift, then upload and shift again")),

@@ -422,6 +422,33 @@ class StoredFormatsIT {
     }
   }
 
+  /** The fixture's rows were put at 06, 12 and 18 UTC, and the last is flagged. */
+  @Test
+  void restored_approvals_and_shifts_keep_their_meaning() throws IOException {
+    unpack("fb9940e1");
+    Path file =
+        Files.writeString(
+            folder.resolve("again.csv"),
+            "time,air_temperature[Cel]\n2024-02-01T06:00Z,5.0\n2024-02-01T12:00Z,9.0\n");
+    try (var node = new NodeFixture(folder.resolve("empty"))) {
+      RecoveryRig.run(node, "restore", folder.resolve("review").toString()).succeeded();
+      node.restart();
+      assertThat(
+              RecoveryRig.run(node, "put", file.toString(), "--network=lab", "--station=A").out())
+          .contains("0 stored, 2 unchanged");
+      assertThat(RecoveryRig.run(node, "get", "-f", "csv").out())
+          .endsWith(
+              "T05:00:00Z,5.0\nlab,A,2024-02-01T11:00:00Z,9.0\nlab,A,2024-02-01T17:00:00Z,\n");
+      assertThat(RecoveryRig.run(node, "delete", "--yes", "-s", "A").err()).contains("is final");
+
+      String listed = RecoveryRig.run(node, "aside", "-f", "csv").out().strip();
+      RecoveryRig.run(node, "approve", "--withdraw", listed.substring(listed.lastIndexOf(',') + 1))
+          .succeeded();
+      RecoveryRig.run(node, "aside", "--apply").succeeded();
+      assertThat(RecoveryRig.run(node, "get", "-f", "csv").out()).contains("T05:00:00Z,4.0\n");
+    }
+  }
+
   /** The fixtures have 3, 22 and 5 mm in three hours, and a flag that reaches into the third. */
   @ParameterizedTest
   @CsvSource({"b49ba0b8, 3.0", "2c28c77e, 8.0"})

@@ -3,6 +3,7 @@ package org.mesohub.node.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 
 /** A manager's tasks on the page of a station. Rio de Janeiro is three hours behind UTC. */
@@ -38,11 +39,17 @@ record StationTasks(ManagedNode node) {
       user.press("Preview").sees("Moves 1 row").look("shift").press("Move the rows");
       user.sees("Rows moved by −10 min", "2022-12-31 12:50");
 
-      user.manage("Approve").fill("First day", "2022-12-31").fill("Last day", "2022-12-31");
+      user.manage("Approve").fill("First day", "2022-12-30").fill("Last day", "2022-12-30");
       user.look("approve").press("Approve").sees("These days are final", "Approved as final");
-      user.manage("Estimate").fill("Date", "2022-12-31").fill("Time (optional)", "16:00");
+      user.manage("Estimate").fill("Date", "2022-12-30").fill("Time (optional)", "16:00");
       user.fill("Value", "20").fill("Reason", "Late").press("Save").sees("is final from");
-      user.press("Cancel").manage("Rows set aside").sees("No rows of this station are set aside");
+      node.put(
+          "network=inmet&station=A604&source=late",
+          "time,air_temperature[Cel]\n2022-12-30T15:30Z,21.5\n".getBytes(StandardCharsets.UTF_8));
+      user.press("Cancel").manage("Rows set aside").sees("late: 1 row").look("aside");
+      user.press("Continue").sees("Stored 0 rows. Still set aside: 1 row.");
+      user.manage("Rows set aside").choose("Action", "Discard").press("Continue");
+      user.sees("Discarded 1 row.");
     }
   }
 
