@@ -247,7 +247,7 @@ class StationCommandsIT {
         "station rename SET 8/OTHER|2|stays in its network",
         "station show TYPO|4|is not known",
         "flag -s FLAG -v TMPF --as bad|2|--reason",
-        "flag --withdraw x --to 2024|2|undoes a whole rule",
+        "flag --withdraw x --to 2024|2|undoes a whole edit",
         "adjust -s ADJ -v TMPF --offset -1.2 Cel --reason x|2|quote a value",
         "adjust -s ADJ -v TMPF --offset '-1,2 Cel' --reason x|2|a number and its unit",
         "adjust -s ADJ -v TMPF --gain 2 --rotate 3 --reason x|2|give one of"
