@@ -112,10 +112,7 @@ public final class AsideCommand implements Callable<Integer> {
     } else if (ZoneOption.needsStations(times.zone)) {
       times.resolve(console, connection, station.one());
     }
-    var request =
-        AsideRequest.newBuilder()
-            .setSource(source)
-            .setAction(apply ? Action.APPLY : discard ? Action.DISCARD : Action.LIST);
+    var request = AsideRequest.newBuilder().setSource(source).setAction(action());
     keys.forEach(key -> request.addStations(StationArguments.selector(key)));
     if (!station.network.isEmpty()) {
       request.addNetworks(station.network);
@@ -124,16 +121,29 @@ public final class AsideCommand implements Callable<Integer> {
     return request.build();
   }
 
+  private Action action() {
+    if (apply) {
+      return Action.APPLY;
+    }
+    return discard ? Action.DISCARD : Action.LIST;
+  }
+
   private void list(AsideResponse found) {
+    output.write(console, values ? valueList(found) : groupList(found), guard.value());
+    if (found.getRows() == 0) {
+      console.message("no rows that match are set aside");
+    } else if (values
+        ? found.getValuesCount() == StationEdits.Aside.VALUES_MAX
+        : found.getGroupsCount() == StationEdits.Aside.GROUPS_MAX) {
+      console.message("there may be more; select fewer with --station, --from and --to");
+    }
+  }
+
+  private ListOutput valueList(AsideResponse found) {
     var list =
         new ListOutput(
-            output.format(console),
-            values
-                ? "network,station,time,column,value,source"
-                : "network,station,source,rows:number,first,last,sent,approval",
-            times.zone());
-    for (AsideResponse.Value one :
-        values ? found.getValuesList() : List.<AsideResponse.Value>of()) {
+            output.format(console), "network,station,time,column,value,source", times.zone());
+    for (AsideResponse.Value one : found.getValuesList()) {
       list.row(
           one.getNetwork(),
           one.getStation(),
@@ -142,8 +152,16 @@ public final class AsideCommand implements Callable<Integer> {
           one.getValue(),
           one.getSource());
     }
-    for (AsideResponse.Group one :
-        values ? List.<AsideResponse.Group>of() : found.getGroupsList()) {
+    return list;
+  }
+
+  private ListOutput groupList(AsideResponse found) {
+    var list =
+        new ListOutput(
+            output.format(console),
+            "network,station,source,rows:number,first,last,sent,approval",
+            times.zone());
+    for (AsideResponse.Group one : found.getGroupsList()) {
       list.row(
           one.getNetwork(),
           one.getStation(),
@@ -154,13 +172,6 @@ public final class AsideCommand implements Callable<Integer> {
           list.time(one.getSentUs() / 1_000_000 * 1_000_000),
           one.getApproval());
     }
-    output.write(console, list, guard.value());
-    if (found.getRows() == 0) {
-      console.message("no rows that match are set aside");
-    } else if (values
-        ? found.getValuesCount() == StationEdits.Aside.VALUES_MAX
-        : found.getGroupsCount() == StationEdits.Aside.GROUPS_MAX) {
-      console.message("there may be more; select fewer with --station, --from and --to");
-    }
+    return list;
   }
 }

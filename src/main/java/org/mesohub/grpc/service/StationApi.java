@@ -151,6 +151,12 @@ public record StationApi(NodeApi node) {
         };
     Principals.demand(principal, Right.READ);
     Principals.demand(principal, further);
+    if (request.getAction() == AsideRequest.Action.DISCARD
+        && request.getStationsCount() + request.getNetworksCount() == 0
+        && request.getSource().isEmpty()) {
+      throw invalid(
+          "discarding cannot be undone, and no rows are selected; nothing was changed: name a station, a network or a source");
+    }
     var selection =
         new Selection(
             EditCodec.range(

@@ -157,6 +157,7 @@ class ApprovalIT {
 
     cli.ok("compact");
     cli.ok("approve --withdraw=" + approval);
+    assertThat(cli.refused("aside --discard", "")).contains("name a station");
     assertThat(cli.ok("aside -s MANY --discard --from=2020-01-01 --to=2020-01-02"))
         .contains("discarded 1440 rows");
     cli.ok("aside -s MANY --apply");
