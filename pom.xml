@@ -80,6 +80,7 @@
     <commons-lang.version>3.22.0</commons-lang.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <httpclient.version>5.7</httpclient.version>
+    <jsch.version>2.28.8</jsch.version>
     <xz.version>1.13</xz.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <aalto.version>1.5.0</aalto.version>
@@ -518,6 +519,11 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
       <version>${commons-compress.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.github.mwiede</groupId>
+      <artifactId>jsch</artifactId>
+      <version>${jsch.version}</version>
     </dependency>
     <dependency>
       <groupId>commons-io</groupId>

@@ -118,10 +118,12 @@ class ArchitectureTest {
           routing api settings access config local grpc ingest objects federation upkeep deletion recovery host;
       node.coordination: proto concurrent tls segment placement catalog scan store raft replication api local grpc ingest upkeep
           recovery host;
+      node.delivery: proto hash concurrent disk observation station format segment catalog scan raft statistics report routing api
+          settings access config local context question alerts wire grpc federation service;
       node.migration: proto observation station segment catalog scan raft api settings local grpc ingest service;
       node: proto heap concurrent disk tls observation station format segment placement catalog scan store bus raft replication
           overview routing api settings admission access config local cache question monitor alerts http grpc ingest objects mqtt
-          senders federation upkeep deletion backup recovery host service coordination migration;
+          senders federation upkeep deletion backup recovery host service coordination delivery migration;
       cli.export.dataset: hash observation station format catalog;
       cli: proto hash concurrent disk tls net rpc observation station rules format segment placement catalog scan check statistics
           overview report api settings config question wire http grpc feed federation backup recovery node dataset;

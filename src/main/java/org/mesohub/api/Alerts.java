@@ -119,6 +119,10 @@ public interface Alerts {
     public static final Evaluation UNKNOWN =
         new Evaluation("unknown", List.of(), "", Collections.emptySortedMap(), Map.of(), Set.of());
 
+    /** Of a rule that watches no station. */
+    public static final Evaluation OK =
+        new Evaluation("ok", List.of(), "", Collections.emptySortedMap(), Map.of(), Set.of());
+
     public List<String> warnings() {
       return Notice.texts(notices);
     }
@@ -126,7 +130,7 @@ public interface Alerts {
     /** The state for a caller who sees only some stations. */
     public String stateOf(Predicate<StationKey> shown) {
       boolean idle = clusters.keySet().stream().filter(shown).allMatch(blind::contains);
-      return idle && state.equals("ok") ? "idle" : state;
+      return idle && !equals(OK) && state.equals("ok") ? "idle" : state;
     }
   }
 

@@ -1,5 +1,6 @@
 package org.mesohub.cli;
 
+import org.mesohub.cli.admin.DeliverCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -103,6 +104,7 @@ public final class Cli {
     commands.put("sensors", SensorsCommand::new);
     commands.put("console", ConsoleCommand::new);
     commands.put("alerts", AlertsCommand::new);
+    commands.put("deliver", DeliverCommand::new);
     commands.put("station", StationCommand::new);
     commands.put("flag", FlagCommand::new);
     commands.put("adjust", AdjustCommand::new);

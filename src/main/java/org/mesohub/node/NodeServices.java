@@ -1,5 +1,9 @@
 package org.mesohub.node;
 
+import org.mesohub.node.delivery.DeliveryParts;
+import org.mesohub.api.access.NetworkDescriptions;
+import org.mesohub.node.delivery.Deliveries;
+import org.mesohub.federation.LocalCommits;
 import static org.mesohub.node.NodeContext.started;
 
 import io.vertx.core.Future;
@@ -63,7 +67,7 @@ import org.mesohub.support.heap.HeapPool;
 
 /**
  * Assembles the services of a node on its open store and log, in dependency order: the read and
- * write paths, maintenance, federation, then the ports, alerts and MQTT.
+ * write paths, maintenance, federation, then the ports, alerts, deliveries and MQTT.
  */
 final class NodeServices {
   /** One task reads a whole archive, so Vert.x must not report it as blocked after a minute. */
@@ -88,6 +92,7 @@ final class NodeServices {
   private @Nullable StationMonitor monitor;
   private @Nullable FederationModule peers;
   private @Nullable LocalNode api;
+  private @Nullable LocalCommitsAdapter commits;
   private volatile @Nullable NodeSecurity security;
   private volatile @Nullable AlertService alerts;
   private volatile @Nullable MqttModule mqtt;
@@ -203,6 +208,7 @@ final class NodeServices {
                 && engine.retrieval.running() == 0);
     alerts = alertService(parts);
     shutdown.await(Step.ALERTS, alerts::close, "the alerts");
+    Deliveries deliveries = deliveries(parts, federation);
     mqtt = new MqttModule(parts);
     shutdown.await(Step.MQTT, mqtt::close, "the brokers");
     return guarded
@@ -228,6 +234,7 @@ final class NodeServices {
                 join))
         .compose(ready -> {
           started(alerts).start();
+          deliveries.start();
           return started(mqtt).start();
         })
         .onSuccess(ready -> started(preparer).start());
@@ -283,6 +290,26 @@ final class NodeServices {
             registry,
             clockMicros),
         config.alerts());
+  }
+
+  private Deliveries deliveries(NodeParts parts, FederationModule federation) {
+    var deliveries =
+        new Deliveries(
+            new DeliveryParts(
+                vertx.getOrCreateContext(),
+                parts.api(),
+                federation.api(),
+                started(commits),
+                parts.catalogue(),
+                new NetworkDescriptions(federation::descriptions, federation.api()::announced),
+                () -> ports.workspace("(deliveries)"),
+                started(alerts)::transport,
+                config.data(),
+                clockMicros),
+            registry);
+    deliveries.addTo(federation.settingsCalls());
+    shutdown.add(Step.DELIVERIES, deliveries::close);
+    return deliveries;
   }
 
   private Ingest ingest(Engine engine) {
@@ -407,7 +434,7 @@ final class NodeServices {
       Engine engine, LocalNode local, Upkeep upkeep, @Nullable ClusterModule cluster) {
     BooleanSupplier mayReplicate = () -> cluster == null || cluster.mayReplicate();
     var formerCopies = new FormerCopies(engine.catalogue, upkeep);
-    var commits =
+    commits =
         new LocalCommitsAdapter(
             vertx,
             engine.workers,

@@ -1,5 +1,6 @@
 package org.mesohub.node;
 
+import org.mesohub.weather.statistics.Workspace;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.util.internal.PlatformDependent;
@@ -246,6 +247,11 @@ final class Ports {
         .compose(deployed -> between.get())
         .compose(ready -> openPublic(services, http, cluster, federation.trusts()))
         .compose(opened -> openConsoles(config.senders()));
+  }
+
+  /** Memory and disk space for one aggregation, out of a caller's share. */
+  Workspace workspace(String caller) {
+    return webGuard.workspace(caller);
   }
 
   private Future<?> openConsoles(SenderSettings senders) {

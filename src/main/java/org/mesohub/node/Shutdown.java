@@ -25,6 +25,7 @@ final class Shutdown {
     HEAP("the heap accounts"),
     WARM_UP("the warm-up"),
     MQTT("MQTT"),
+    DELIVERIES("deliveries"),
     ALERTS("alerts"),
     OVERVIEW("the overview"),
     PREPARATION("the preparation"),

@@ -32,7 +32,7 @@ import org.mesohub.storage.scan.InvalidQueryException;
 
 /** Reads and renders the sections {@code alerts} and {@code mail}. */
 final class AlertReader {
-  private static final String ADDRESS_FORM = "[A-Za-z0-9._%+'=-]{1,64}@[A-Za-z0-9.-]{1,253}";
+  static final String ADDRESS_FORM = "[A-Za-z0-9._%+'=-]{1,64}@[A-Za-z0-9.-]{1,253}";
   private static final ValueSyntax<String> ADDRESS =
       matching("a mail address such as ops@example.org", ADDRESS_FORM);
   private static final ValueSyntax<String> HOST =
@@ -98,20 +98,25 @@ final class AlertReader {
         required(
                 item,
                 "when",
-                matching("silent, suspect or a condition such as \"TMPF < 32\"", ".*\\S.*"))
+                matching("silent, suspect, undelivered or a condition such as \"TMPF < 32\"", ".*\\S.*"))
             .strip();
     var test = AlertCondition.ofState(when);
-    if (!Set.of("", AlertSettings.SILENT, AlertSettings.SUSPECT).contains(when)) {
+    if (!Set.of("", AlertSettings.SILENT, AlertSettings.SUSPECT, AlertSettings.UNDELIVERED).contains(when)) {
       try {
         test = AlertCondition.parse(when);
       } catch (InvalidQueryException e) {
         item.problem(
-            "when", e.getMessage() + (when.matches("\\w+") ? "; or silent or suspect" : ""));
+            "when", e.getMessage() + (when.matches("\\w+") ? "; or silent, suspect or undelivered" : ""));
       }
     } else {
       List.of("resolveAfter", "margin").stream()
           .filter(item::has)
           .forEach(key -> item.problem(key, "applies only to a condition on values; remove it"));
+    }
+    if (when.equals(AlertSettings.UNDELIVERED)) {
+      List.of("networks", "stations").stream()
+          .filter(item::has)
+          .forEach(key -> item.problem(key, "undelivered watches all deliveries; remove it, and use a token for all networks"));
     }
 
     var rule =
@@ -237,7 +242,7 @@ final class AlertReader {
     return url == null ? null : new Webhook(url, Body.valueOf(item.value("body", "json", BODY)));
   }
 
-  private static Optional<URI> url(String text) {
+  static Optional<URI> url(String text) {
     try {
       var url = new URI(text);
       return text.matches("https?://.*") && url.getHost() != null && url.getPort() <= 65_535

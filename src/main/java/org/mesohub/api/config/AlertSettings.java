@@ -1,5 +1,6 @@
 package org.mesohub.api.config;
 
+import java.util.Optional;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;
@@ -23,6 +24,9 @@ public record AlertSettings(
   public static final String SILENT = "silent";
   public static final String SUSPECT = "suspect";
 
+  /** The rule that watches the deliveries, and no station. */
+  public static final String UNDELIVERED = "undelivered";
+
   /** In a condition, the column that the overview shows as each station's battery. */
   public static final String BATTERY = "battery";
 
@@ -33,6 +37,15 @@ public record AlertSettings(
   /** Reads a rule from the keys that it has in a configuration; fails as INVALID. */
   public static Rule parse(Map<String, Object> keys) {
     return AlertReader.rule(keys);
+  }
+
+  /** The URL of a webhook; empty for any other text. */
+  public static Optional<URI> webhook(String text) {
+    return AlertReader.url(text);
+  }
+
+  public static boolean isMailAddress(String text) {
+    return text.matches(AlertReader.ADDRESS_FORM);
   }
 
   public boolean lacksServer(Rule rule) {
@@ -54,7 +67,7 @@ public record AlertSettings(
   /**
    * One rule.
    *
-   * @param when {@link #SILENT}, {@link #SUSPECT}, or the text of {@code condition} with its unit
+   * @param when {@link #SILENT}, {@link #SUSPECT}, {@link #UNDELIVERED}, or the text of {@code condition} with its unit
    * @param window the time over which the condition totals an amount; zero for single values
    * @param assumesUnit whether the unit was assumed, and so does not apply to a user's own column
    * @param warnings what was assumed about {@code when}, and what is probably a mistake in it

@@ -24,6 +24,7 @@ public final class PausedAccess {
             StoredAccess.PAUSED_TOKEN,
             StoredAccess.PAUSED_PUBLISHED,
             StoredAccess.PAUSED_OUTDOOR,
+            StoredDeliveries.PAUSED,
             ClusterKeys.PAUSED)) {
       describe(kind, registers, former).ifPresent(lines::add);
     }
@@ -57,6 +58,7 @@ public final class PausedAccess {
     resume(settings, StoredAccess.PAUSED_TOKEN, StoredAccess.TOKEN);
     resume(settings, StoredAccess.PAUSED_OUTDOOR, StoredAccess.OUTDOOR);
     resume(settings, StoredAccess.PAUSED_PUBLISHED, StoredAccess.PUBLISHED);
+    resume(settings, StoredDeliveries.PAUSED, StoredDeliveries.KIND);
     Map<String, PartnerSetting> partners = settings.all(Partner.KIND);
     for (String name : partners.keySet()) {
       settings.update(Partner.KIND, name, old -> old == null ? null : resumed(old));

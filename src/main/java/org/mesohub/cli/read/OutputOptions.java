@@ -1,5 +1,6 @@
 package org.mesohub.cli.read;
 
+import org.mesohub.http.wire.table.Headings;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.function.LongSupplier;
@@ -64,13 +65,7 @@ public final class OutputOptions {
               + " has fixed headings and UTC times; remove --headings and --zone, or"
               + " use csv");
     }
-    Headings usual =
-        switch (chosen) {
-          case table -> Headings.readable;
-          case xlsx -> Headings.dictionary;
-          default -> Headings.mesowest;
-        };
-    Headings wanted = headings == null ? usual : headings;
+    Headings wanted = headings == null ? Headings.usualIn(chosen) : headings;
     boolean isLabelled = chosen == OutputFormat.table && wanted == Headings.readable;
     return new RowStyle(isLabelled ? Wording::caption : wanted::of, zone);
   }

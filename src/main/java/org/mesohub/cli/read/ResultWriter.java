@@ -1,5 +1,6 @@
 package org.mesohub.cli.read;
 
+import org.mesohub.http.wire.table.ObservationWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -111,15 +112,19 @@ public final class ResultWriter {
   void write(QueryResultReader answer, @Nullable PrincipalColumns principals) throws IOException {
     List<Column> columns = new ArrayList<>(principals == null ? List.of() : principals.columns());
     columns.addAll(answer.columns());
-    BatchWriter writer = writer(shown(columns));
+    ResultTableWriter table =
+        format == OutputFormat.table ? new ResultTableWriter(shown(columns), style, width) : null;
+    ObservationWriter writer =
+        table != null
+            ? new ObservationWriter(format, style, table)
+            : ObservationWriter.of(format, shown(columns), guard, style, stations);
     contents.isTable = format == OutputFormat.table;
     try {
       writer.head(buffer);
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
         AnswerBatch named = principals == null ? batch : principals.addTo(batch);
-        ObservationBatch rows = relabelled(inZone(HistoryColumns.with(named)));
-        writer.rows(format == OutputFormat.mesowest ? Channels.asMesowest(rows) : rows, buffer);
-        if (writer instanceof ResultTableWriter table) {
+        writer.rows(inZone(HistoryColumns.with(named)), buffer);
+        if (table != null) {
           table.pause(answer, buffer);
         }
         flush();
@@ -128,9 +133,7 @@ public final class ResultWriter {
       }
       writer.tail(buffer);
       flush();
-      if (writer instanceof Wis2boxWriter template) {
-        contents.losses.addAll(template.notes());
-      }
+      contents.losses.addAll(writer.notes());
     } catch (CallException e) {
       if (format == OutputFormat.table) {
         writer.tail(buffer);
@@ -143,72 +146,16 @@ public final class ResultWriter {
     }
   }
 
-  /** Some formats have their own layout for observations. */
-  private BatchWriter writer(List<Column> columns) {
-    return switch (format) {
-      case table -> new ResultTableWriter(columns, style, width);
-      case csv -> new CsvWriter(columns, guard, style, ',');
-      case tsv -> new CsvWriter(columns, guard, style, '\t');
-      case json -> new JsonWriter(columns, style);
-      case ndjson -> new NdjsonWriter(columns, style);
-      case mesowest -> new MesoWestWriter();
-      case wis2box -> new Wis2boxWriter(stations);
-      default -> new GenericWriter(format, columns, guard, style);
-    };
-  }
-
   private static boolean isAdjusted(ObservationBatch rows) {
     return rows.indexOf(Quality.ADJUSTED).stream()
         .mapToObj(rows.columns()::get)
         .anyMatch(marks -> IntStream.range(0, rows.rows()).anyMatch(marks::isPresent));
   }
 
-  /** Makes the column "adjusted" name values by their headings, where those are not the labels. */
-  private ObservationBatch relabelled(ObservationBatch rows) {
-    int index = rows.indexOf(Quality.ADJUSTED).orElse(-1);
-    if (index < 0) {
-      return rows;
-    }
-    boolean isTable = format == OutputFormat.table;
-    Map<String, String> names = new HashMap<>();
-    for (ColumnVector cells : rows.columns()) {
-      String label = VariableDictionary.label(cells.column());
-      String heading = style.heading(cells.column());
-      // A file keeps labels, by which a put recognizes adjusted values.
-      boolean isUsable = isTable || heading.equals(label);
-      names.put(label, isUsable ? heading : Headings.dictionary.of(cells.column()));
-    }
-    return withTexts(
-        rows,
-        index,
-        marks -> {
-          List<String> labels = List.of(marks.split(" ", -1));
-          // A stored column may have the same name.
-          return labels.stream().map(ValueMark::labelOf).noneMatch(names::containsKey)
-              ? marks
-              : labels.stream()
-                  .map(entry -> {
-                    String label = ValueMark.labelOf(entry);
-                    return names.getOrDefault(label, label) + entry.substring(label.length());
-                  })
-                  .collect(Collectors.joining(isTable ? "; " : " "));
-        });
-  }
-
   /** The commit times of a history are texts, so the writers do not convert them. */
   private ObservationBatch inZone(ObservationBatch rows) {
     int index = history && !style.isUtc() ? rows.indexOf(Provenance.COMMIT_TIME).orElse(-1) : -1;
-    return index < 0 ? rows : withTexts(rows, index, time -> style.time(Timestamps.parse(time)));
-  }
-
-  private static ObservationBatch withTexts(
-      ObservationBatch rows, int index, UnaryOperator<String> change) {
-    var columns = new ArrayList<>(rows.columns());
-    var old = (ColumnVector.Texts) columns.get(index);
-    String[] texts = Stream.of(old.dictionary()).map(change).toArray(String[]::new);
-    columns.set(
-        index, new ColumnVector.Texts(old.column(), rows.rows(), old.states(), old.codes(), texts));
-    return rows.withColumns(columns);
+    return index < 0 ? rows : ObservationWriter.withTexts(rows, index, time -> style.time(Timestamps.parse(time)));
   }
 
   private List<Column> shown(List<Column> columns) {

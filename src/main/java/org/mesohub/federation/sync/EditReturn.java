@@ -1,5 +1,6 @@
 package org.mesohub.federation.sync;
 
+import org.mesohub.federation.ReplicationLoop;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
 import java.util.List;

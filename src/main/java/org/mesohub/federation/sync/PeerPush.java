@@ -1,5 +1,6 @@
 package org.mesohub.federation.sync;
 
+import org.mesohub.federation.ReplicationLoop;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

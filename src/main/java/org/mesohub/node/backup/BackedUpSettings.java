@@ -1,5 +1,6 @@
 package org.mesohub.node.backup;
 
+import org.mesohub.api.settings.StoredDeliveries;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -47,6 +48,8 @@ final class BackedUpSettings {
           RegisterFamily.of(StoredAccess.OUTDOOR),
           RegisterFamily.of(StoredAccess.PAUSED_OUTDOOR),
           RegisterFamily.of(StoredDisclosures.KIND),
+          RegisterFamily.of(StoredDeliveries.KIND),
+          RegisterFamily.of(StoredDeliveries.PAUSED),
           RegisterFamily.of(Settings.ALERT_RULES),
           RegisterFamily.of(StoredSite.KIND),
           RegisterFamily.of(RememberedAnswers.KIND),

@@ -1,5 +1,6 @@
 package org.mesohub.node.backup;
 
+import org.mesohub.api.settings.StoredDeliveries;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -69,6 +70,7 @@ final class RestoredSettings {
       pauseTokens(hasOtherTokens);
       pause(StoredAccess.PUBLISHED, StoredAccess.PAUSED_PUBLISHED, network -> true);
       pause(StoredAccess.OUTDOOR, StoredAccess.PAUSED_OUTDOOR, network -> true);
+      pause(StoredDeliveries.KIND, StoredDeliveries.PAUSED, delivery -> true);
       pause(ClusterKeys.KIND, ClusterKeys.PAUSED, key -> true);
       BackedUpSettings.PARTNERS.replaceIn(added, RestoredSettings::paused);
       if (!known.getKnowsDisclosures()) {
@@ -252,7 +254,7 @@ final class RestoredSettings {
             .anyMatch(
                 family -> family.policy().part() == Part.ACCESS && !family.in(added).isEmpty())) {
       lines.add(
-          "access is as at the time of the backup: repeat later revocations (token revoke, console revoke, peer unshare, peer remove, access publish --stop)");
+          "access is as at the time of the backup: repeat later revocations (token revoke, console revoke, peer unshare, peer remove, deliver remove, access publish --stop)");
     }
     lines.add("the configuration file is not part of a backup");
     return lines;

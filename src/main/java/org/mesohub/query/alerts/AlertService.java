@@ -53,7 +53,7 @@ import org.mesohub.proto.v1.AlertDefinition;
 import org.mesohub.proto.v1.AlertReplay;
 import org.mesohub.proto.v1.SiteSetting;
 import org.mesohub.query.alerts.Outbox.Attempt;
-import org.mesohub.query.alerts.Outbox.Result;
+import org.mesohub.query.alerts.Transport.Result;
 import org.mesohub.storage.catalog.Registers;
 import org.mesohub.storage.catalog.Retention;
 import org.mesohub.support.concurrent.Threads;
@@ -234,11 +234,12 @@ public final class AlertService implements Alerts {
   private Courier courier() {
     AlertSettings settings = ruleSet.configured;
     String site = Objects.requireNonNullElseGet(settings.publicUrl(), parts.address());
-    return new Courier(
-        parts.vertx(),
-        new MessageText(parts.cluster().get(), site),
-        settings.mail(),
-        new Proxies(System.getenv()));
+    return new Courier(transport(), new MessageText(parts.cluster().get(), site));
+  }
+
+  /** With the mail server that is configured now. */
+  public Transport transport() {
+    return new Transport(parts.vertx(), ruleSet.configured.mail(), new Proxies(System.getenv()));
   }
 
   /** Waits briefly for the deliveries in flight, so that a restart does not repeat them. */

@@ -1,5 +1,6 @@
 package org.mesohub.query.alerts;
 
+import java.util.HashMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
@@ -41,24 +42,15 @@ import org.mesohub.api.config.AlertSettings.MailServer;
 import org.mesohub.api.config.AlertSettings.Webhook;
 import org.mesohub.proto.internal.v1.AlertMessage;
 import org.mesohub.query.alerts.Outbox.Attempt;
-import org.mesohub.query.alerts.Outbox.Result;
+import org.mesohub.query.alerts.Transport.Result;
 import org.mesohub.support.concurrent.Futures;
 import org.mesohub.support.net.FetchException;
 import org.mesohub.support.net.Proxies;
 import org.mesohub.support.net.WebAddress;
 
-/** Sends messages by HTTP and SMTP, each on a connection of its own. Call it on a context. */
-record Courier(Vertx vertx, MessageText text, @Nullable MailServer server, Proxies proxies) {
-  private static final int TIMEOUT_S = 20;
-  private static final int RESPONSE_BYTES_MAX = 8_192;
+/** Sends the messages of alerts. Call it on a context. */
+record Courier(Transport transport, MessageText text) {
   private static final int SHORT_FORM_STATIONS = 3;
-  private static final long RETRY_AFTER_MAX_S = 86_400;
-
-  /** Repeated failures to log in can lock an account. */
-  private static final long LOGIN_PAUSE_S = 1_800;
-
-  /** The statuses 4xx that concern the destination rather than one message. */
-  private static final Set<Integer> UNAVAILABLE = Set.of(401, 404, 405, 407, 408, 410, 429);
 
   /** Never fails. A message that is refused is tried at once in a short form. */
   Future<Map<Destination, Result>> send(Attempt attempt) {
@@ -80,194 +72,25 @@ record Courier(Vertx vertx, MessageText text, @Nullable MailServer server, Proxi
 
   private Future<Map<Destination, Result>> send(AlertMessage message, List<Destination> all) {
     Webhook webhook = all.get(0).webhook();
-    Future<Function<Destination, Result>> sent =
-        Futures.attempt(() ->
-            webhook != null
-                ? post(message, webhook).map(result -> to -> result)
-                : server != null
-                    ? mail(message, all, server)
-                    : Future.succeededFuture(to -> Result.of(AlertSettings.NO_MAIL_SERVER)));
-    return sent.recover(
-            e -> Future.succeededFuture(to -> describe(e, webhook == null ? server : null)))
-        .map(result -> all.stream().collect(Collectors.toMap(to -> to, result)));
+    Future<Function<String, Result>> sent =
+        webhook != null
+            ? post(message, webhook).map(result -> key -> result)
+            : transport.mail(message.getId(), mail(message, all));
+    return sent.map(result ->
+        all.stream().collect(Collectors.toMap(to -> to, to -> result.apply(to.key()))));
   }
 
   private Future<Result> post(AlertMessage message, Webhook webhook) {
-    URI url = webhook.url();
     WebhookRequest content = WebhookRequest.of(webhook.body(), message, text);
-    var options =
-        new RequestOptions()
-            .setMethod(HttpMethod.POST)
-            .setAbsoluteURI(url.toASCIIString())
-            .putHeader("User-Agent", "mesohub")
-            .putHeader("Idempotency-Key", message.getId());
-    content.headers().forEach(options::putHeader);
-    if (url.getUserInfo() != null) {
-      options.putHeader("Authorization", "Basic " + credentials(url));
-    }
-    Optional<ProxyOptions> proxy =
-        WebAddress.tryParse(url.toASCIIString()).flatMap(proxies::optionsFor);
-    proxy.ifPresent(options::setProxyOptions);
-    HttpClient client = vertx.createHttpClient();
-    return Futures.attempt(() -> client.request(options))
-        .compose(request -> request.send(content.body()).compose(response -> read(response, url)))
-        .timeout(TIMEOUT_S, SECONDS)
-        .andThen(done -> client.close())
-        .otherwise(failure -> describe(failure, null))
-        .map(result -> proxy.map(via -> naming(via, result)).orElse(result));
+    var headers = new HashMap<>(content.headers());
+    headers.put("Idempotency-Key", message.getId());
+    return transport.post(webhook.url(), headers, List.of(), Buffer.buffer(content.body()));
   }
 
-  /** A failure may be the proxy's own. */
-  private static Result naming(ProxyOptions proxy, Result result) {
-    String through =
-        " (sent through the proxy %s:%d; list a local receiver in no_proxy)"
-            .formatted(proxy.getHost(), proxy.getPort());
-    return result.failure().isEmpty()
-        ? result
-        : new Result(result.failure() + through, result.refused(), result.pauseS());
-  }
-
-  private static String credentials(URI url) {
-    return Base64.getEncoder()
-        .encodeToString(Objects.toString(url.getUserInfo(), "").getBytes(UTF_8));
-  }
-
-  private static Future<Result> read(HttpClientResponse response, URI url) {
-    int status = response.statusCode();
-    Buffer body = Buffer.buffer();
-    response
-        .exceptionHandler(cutShort -> {})
-        .handler(part -> {
-          if (body.appendBuffer(part).length() > RESPONSE_BYTES_MAX) {
-            response.request().connection().close();
-          }
-        });
-    return response
-        .end()
-        .otherwiseEmpty()
-        .map(ended -> {
-          String cause =
-              status / 100 == 3
-                  ? "; redirects are not followed"
-                  : body.length() == 0 ? "" : ": " + withoutSecrets(body.toString(), url);
-          return status / 100 == 2
-              ? Result.of("")
-              : new Result(
-                  MessageText.inert("HTTP status " + status + cause),
-                  status / 100 == 4 && !UNAVAILABLE.contains(status),
-                  retryAfter(response));
-        });
-  }
-
-  /** Any word of a URL may be its secret, and an error page may quote it in another encoding. */
-  private static String withoutSecrets(String response, URI url) {
-    return Stream.of(url.getUserInfo(), url.getPath(), url.getQuery(), credentials(url))
-        .filter(Objects::nonNull)
-        .flatMap(part -> Stream.of(part.split("[^\\p{L}\\d]+")))
-        .filter(word -> word.length() > 2)
-        .sorted(Comparator.comparing(String::length).reversed())
-        .reduce(response, (rest, word) -> rest.replaceAll("(?i)" + word, "…"));
-  }
-
-  /**
-   * In seconds; 0 without a valid header. Discord's own header comes first, because its {@code
-   * Retry-After} is in milliseconds at a URL without an API version.
-   */
-  private static long retryAfter(HttpClientResponse response) {
-    String value =
-        Objects.toString(
-            response.getHeader("X-RateLimit-Reset-After"),
-            Objects.toString(response.getHeader("Retry-After"), ""));
-    Date date = DateFormatter.parseHttpDate(value);
-    double seconds =
-        value.matches("\\d+(\\.\\d+)?")
-            ? Double.parseDouble(value)
-            : date == null
-                ? 0
-                : (date.toInstant().toEpochMilli() - System.currentTimeMillis()) / 1e3;
-    return (long) Math.clamp(Math.ceil(seconds), 0, RETRY_AFTER_MAX_S);
-  }
-
-  private Future<Function<Destination, Result>> mail(
-      AlertMessage message, List<Destination> recipients, MailServer server) {
-    String domain = server.from().substring(server.from().indexOf('@') + 1);
-    var config =
-        new MailConfig()
-            .setHostname(server.address().host())
-            .setPort(server.address().port())
-            .setOwnHostname(domain)
-            .setUserAgent("mesohub")
-            .setKeepAlive(false)
-            .setPipelining(false)
-            .setAllowRcptErrors(true)
-            .setIdleTimeout(TIMEOUT_S + 1)
-            .setSsl(server.tls().equals("implicit"))
-            .setHostnameVerificationAlgorithm("HTTPS")
-            .setStarttls(
-                server.tls().equals("starttls")
-                    ? StartTLSOptions.REQUIRED
-                    : StartTLSOptions.DISABLED)
-            .setLogin(server.user() == null ? LoginOption.DISABLED : LoginOption.REQUIRED)
-            // Not XOAUTH2, which would take the password for a token.
-            .setAuthMethods("PLAIN LOGIN CRAM-MD5 CRAM-SHA1 CRAM-SHA256 DIGEST-MD5 NTLM")
-            .setUsername(server.user())
-            .setPassword(server.password());
-    if (server.authority() != null) {
-      config.setTrustOptions(new PemTrustOptions().addCertPath(server.authority().toString()));
-    }
-    var mail =
-        new MailMessage()
-            .setFrom(server.from())
-            .setTo(recipients.stream().map(Destination::key).toList())
-            .setSubject("[Mesohub] " + MessageText.subject(message))
-            .setText(text.text(message) + "\n")
-            .addHeader("Message-ID", "<" + message.getId() + "@" + domain + ">")
-            .addHeader("Auto-Submitted", "auto-generated");
-    MailClient client = MailClient.create(vertx, config);
-    return client
-        .sendMail(mail)
-        .timeout(TIMEOUT_S, SECONDS)
-        .andThen(done -> client.close())
-        .map(result ->
-            to ->
-                result.getRecipients().contains(to.key())
-                    ? Result.of("")
-                    : Result.of("mail server " + server + ": the recipient was refused"));
-  }
-
-  /**
-   * Of a webhook's errors only those of the connection are quoted, as others may contain the URL.
-   *
-   * @param server null for a webhook
-   */
-  private static Result describe(Throwable failure, @Nullable MailServer server) {
-    Throwable cause = failure;
-    while (cause.getCause() != null) {
-      cause = cause.getCause();
-    }
-    String text;
-    if (failure instanceof TimeoutException) {
-      text = "no response within " + TIMEOUT_S + " s";
-    } else if (failure instanceof UnknownHostException) {
-      text = "the host name is unknown";
-    } else if (cause instanceof NotSslRecordException) {
-      text = "the server does not speak TLS on this port";
-    } else if (server != null
-        || failure instanceof IOException
-        || failure instanceof FetchException) {
-      text = Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
-    } else {
-      text = "no valid HTTP response (" + failure.getClass().getSimpleName() + ")";
-    }
-    if (server != null) {
-      String password = server.password();
-      text =
-          "mail server " + server + ": " + (password == null ? text : text.replace(password, "…"));
-    }
-    boolean permanent = cause instanceof SMTPException smtp && smtp.isPermanent();
-    return new Result(
-        MessageText.inert(text),
-        permanent && text.contains(": sending data failed"),
-        permanent && text.contains(": AUTH ") ? LOGIN_PAUSE_S : 0);
+  private MailMessage mail(AlertMessage message, List<Destination> recipients) {
+    return new MailMessage()
+        .setTo(recipients.stream().map(Destination::key).toList())
+        .setSubject("[Mesohub] " + MessageText.subject(message))
+        .setText(text.text(message) + "\n");
   }
 }

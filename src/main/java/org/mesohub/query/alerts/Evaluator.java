@@ -1,5 +1,6 @@
 package org.mesohub.query.alerts;
 
+import org.mesohub.api.settings.StoredDeliveries;
 import static java.util.concurrent.TimeUnit.MINUTES;
 
 import io.vertx.core.Context;
@@ -142,6 +143,11 @@ final class Evaluator {
    * @param site whose units and zone the messages have
    */
   AlertLedger step(Rule rule, AlertLedger ledger, Round round, Timeline time, SiteSetting site) {
+    if (rule.when().equals(AlertSettings.UNDELIVERED)) {
+      evaluations.put(rule.name(), Evaluation.OK);
+      var stopped = StoredDeliveries.stopped(parts.catalogue().state().registers());
+      return StoppedDeliveries.step(cluster, rule, ledger, stopped, time.now());
+    }
     Coverage coverage = coverage(rule, round);
     Selection selection = coverage.selection();
     FederationHealth seen = coverage.seen();

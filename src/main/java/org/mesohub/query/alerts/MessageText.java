@@ -1,5 +1,6 @@
 package org.mesohub.query.alerts;
 
+import org.mesohub.api.config.AlertSettings;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MICROSECONDS;
 
@@ -55,7 +56,15 @@ record MessageText(String cluster, String site) {
       case 0 -> start;
       case 1 -> start + ": " + label(message.getStations(0));
       default ->
-          start + ": " + message.getCount() + (isOfPeers(message) ? " clusters" : " stations");
+          start + ": " + message.getCount() + " " + plural(message);
+    };
+  }
+
+  private static String plural(AlertMessage message) {
+    return switch (message.getWhen()) {
+      case UNREACHABLE -> "clusters";
+      case AlertSettings.UNDELIVERED -> "deliveries";
+      default -> "stations";
     };
   }
 
@@ -116,7 +125,11 @@ record MessageText(String cluster, String site) {
     String id = URLEncoder.encode(one.getNetwork() + "/" + one.getStation(), UTF_8);
     return new Line(
         inert(label(one) + ": " + state),
-        one.getNetwork().isEmpty() ? "" : page("station?station=" + id.replace("%2F", "/")));
+        switch (one.getNetwork()) {
+          case "" -> "";
+          case StoppedDeliveries.NETWORK -> page("people");
+          default -> page("station?station=" + id.replace("%2F", "/"));
+        });
   }
 
   private String page(String fragment) {
@@ -148,6 +161,9 @@ record MessageText(String cluster, String site) {
   private static String label(AlertStation one) {
     if (one.getNetwork().isEmpty()) {
       return inert("cluster " + one.getCluster());
+    }
+    if (one.getNetwork().equals(StoppedDeliveries.NETWORK)) {
+      return "delivery " + one.getStation();
     }
     String id = one.getNetwork() + "/" + one.getStation();
     boolean named = one.getCluster().equals(QualifiedName.owner(one.getNetwork()));

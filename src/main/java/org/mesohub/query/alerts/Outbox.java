@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.query.alerts.Transport.Result;
 import org.mesohub.api.config.AlertSettings.Rule;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.AlertMessage;
@@ -39,23 +40,6 @@ final class Outbox {
 
   /** One request, or one mail to all its recipients. */
   record Attempt(AlertMessage message, List<Destination> destinations) {}
-
-  /**
-   * The end of an attempt at one destination.
-   *
-   * @param failure without secrets; empty if the message was accepted
-   * @param refused whether the cause may lie in this message alone
-   * @param pauseS how long the webhook or the mail server must get no request
-   */
-  record Result(String failure, boolean refused, long pauseS) {
-    static Result of(String failure) {
-      return new Result(failure, false, 0);
-    }
-
-    boolean isServerError() {
-      return failure.startsWith("HTTP status 5");
-    }
-  }
 
   private record Outcome(AlertMessage message, String failure) {}
 

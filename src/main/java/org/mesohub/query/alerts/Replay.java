@@ -77,6 +77,9 @@ final class Replay {
     down = coverage.seen().down();
     result.setSelectedStations(stations.size()).addAllWarnings(rule.warnings());
     note("no station with rows matches", coverage.unmatched());
+    if (rule.when().equals(AlertSettings.UNDELIVERED)) {
+      return result.addNotes("past failures of deliveries are not recorded").build();
+    }
     if (rule.when().equals(AlertSettings.SUSPECT)) {
       return result.addNotes("the findings that were open on past days are not recorded").build();
     }

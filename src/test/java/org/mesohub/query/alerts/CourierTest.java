@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.mesohub.api.config.AlertSettings.MailServer;
 import org.mesohub.api.config.HostPort;
-import org.mesohub.query.alerts.Outbox.Result;
+import org.mesohub.query.alerts.Transport.Result;
 import org.mesohub.support.net.Proxies;
 
 @Timeout(60)
@@ -38,7 +38,7 @@ class CourierTest {
 
   private Result send(String keys, MailServer mail, int stations) {
     var to = Destination.of(Rules.exactly("name: r, when: silent, " + keys));
-    return new Courier(vertx, WebhookRequestTest.TEXT, mail, new Proxies(environment))
+    return new Courier(new Transport(vertx, mail, new Proxies(environment)), WebhookRequestTest.TEXT)
         .send(new Outbox.Attempt(WebhookRequestTest.message("Roof", stations), to))
         .await()
         .get(to.get(0));

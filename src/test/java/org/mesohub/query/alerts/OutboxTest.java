@@ -16,7 +16,7 @@ import org.mesohub.api.config.AlertSettings.Rule;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.AlertMessage;
 import org.mesohub.query.alerts.Outbox.Attempt;
-import org.mesohub.query.alerts.Outbox.Result;
+import org.mesohub.query.alerts.Transport.Result;
 
 class OutboxTest {
   private static final long SECOND = 1_000_000;

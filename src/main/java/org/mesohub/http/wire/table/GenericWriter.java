@@ -1,11 +1,14 @@
 package org.mesohub.http.wire.table;
 
+import java.util.stream.Stream;
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.mesohub.http.wire.table.TableColumn.Source;
 import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
@@ -19,26 +22,49 @@ import org.mesohub.observation.ValueKind;
 
 /** Writes rows in any registered format, with the columns of their CSV. */
 public final class GenericWriter implements BatchWriter {
-  private final List<Column> columns;
+  /** The columns with which every row begins. */
+  public static final List<TableColumn> KEYS =
+      List.of(
+          new TableColumn("network", Source.NETWORK, null, ""),
+          new TableColumn("station", Source.STATION, null, ""),
+          new TableColumn("time", Source.TIME, null, ""));
+
+  private final List<TableColumn> columns;
   private final TypedTable table;
   private final TableWriter writer;
 
   public GenericWriter(
       OutputFormat format, List<Column> columns, FormulaGuard guard, RowStyle style) {
-    this.columns = columns.stream().distinct().toList();
-    this.table = new TypedTable(format, style);
+    this(format, guard, style, withKeys(columns, style));
+  }
 
-    var all = new ArrayList<TableColumn>();
-    all.add(TypedTable.column("network", ValueKind.TEXT));
-    all.add(TypedTable.column("station", ValueKind.TEXT));
-    all.add(table.timeColumn("time"));
-    for (Column column : this.columns) {
-      // A workbook would append the unit to a heading that has it already.
-      all.add(
-          TypedTable.column(style.heading(column), column.kind())
-              .withUnits(format.has(Trait.SCHEMA) ? column.unit() : ""));
+  /** With exactly these columns, under their names. The rows must have their quantities. */
+  public GenericWriter(
+      OutputFormat format, FormulaGuard guard, RowStyle style, List<TableColumn> columns) {
+    this.columns = columns;
+    this.table = new TypedTable(format, style);
+    this.writer = format.writer(columns.stream().map(one -> typed(format, one)).toList(), guard);
+  }
+
+  private static List<TableColumn> withKeys(List<Column> values, RowStyle style) {
+    return Stream.concat(
+            KEYS.stream(),
+            values.stream()
+                .distinct()
+                .map(one -> new TableColumn(style.heading(one), Source.VALUE, one, one.unit())))
+        .toList();
+  }
+
+  private TableColumn typed(OutputFormat format, TableColumn column) {
+    Column quantity = column.quantity();
+    if (quantity == null) {
+      return column.source() == Source.TIME
+          ? table.timeColumn(column.name())
+          : TypedTable.column(column.name(), ValueKind.TEXT);
     }
-    this.writer = format.writer(all, guard);
+    // A workbook would append the unit to a heading that has it already.
+    return TypedTable.column(column.name(), quantity.kind())
+        .withUnits(format.has(Trait.SCHEMA) ? quantity.unit() : "");
   }
 
   @Override
@@ -52,10 +78,15 @@ public final class GenericWriter implements BatchWriter {
       return;
     }
     var cells = new ArrayList<Cells>();
-    cells.add(keys(batch, StationKey::network));
-    cells.add(keys(batch, StationKey::station));
-    cells.add(table.times(batch.rows(), batch.timeMicros()));
-    columns.forEach(column -> cells.add(cells(batch, column)));
+    for (TableColumn column : columns) {
+      cells.add(
+          switch (column.source()) {
+            case NETWORK -> keys(batch, StationKey::network);
+            case STATION -> keys(batch, StationKey::station);
+            case TIME -> table.times(batch.rows(), batch.timeMicros());
+            case VALUE -> cells(batch, Objects.requireNonNull(column.quantity()));
+          });
+    }
     var rows = new Rows(batch.rows(), cells);
     writer.rows(rows.gather(IntStream.range(from, to).toArray(), to - from), out);
   }

@@ -1,4 +1,4 @@
-package org.mesohub.cli.read;
+package org.mesohub.http.wire.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

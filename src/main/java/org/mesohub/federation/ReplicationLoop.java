@@ -1,4 +1,4 @@
-package org.mesohub.federation.sync;
+package org.mesohub.federation;
 
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -10,20 +10,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs continuous replication with a peer on its own thread. It retries after a failure, which is
- * logged once.
+ * Runs continuous replication with a peer, or a delivery, on its own thread. It retries after a
+ * failure, which is logged once.
  */
-final class ReplicationLoop implements AutoCloseable {
+public final class ReplicationLoop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicationLoop.class);
 
   private static final long FIRST_DELAY_MS = 500;
 
-  interface Round {
+  public interface Round {
     void run() throws InterruptedException;
   }
 
-  private final String peer;
-  private final String operation;
+  private final String subject;
   private final long intervalMs;
   private final Round round;
   private final ScheduledExecutorService thread;
@@ -35,20 +34,26 @@ final class ReplicationLoop implements AutoCloseable {
    * @param operation such as "push" or "pull", for log messages and the thread's name
    * @param intervalMs the pause after a successful round
    */
-  ReplicationLoop(String peer, String operation, long intervalMs, Round round) {
-    this.peer = peer;
-    this.operation = operation;
-    this.intervalMs = intervalMs;
-    this.round = round;
-    this.thread = Threads.scheduler("mesohub-" + operation + "-" + peer);
+  public ReplicationLoop(String peer, String operation, long intervalMs, Round round) {
+    this("peer " + peer + ": " + operation, operation + "-" + peer, round, intervalMs);
   }
 
-  void start() {
+  /**
+   * @param subject begins its log messages
+   */
+  public ReplicationLoop(String subject, String threadName, Round round, long intervalMs) {
+    this.subject = subject;
+    this.intervalMs = intervalMs;
+    this.round = round;
+    this.thread = Threads.scheduler("mesohub-" + threadName);
+  }
+
+  public void start() {
     thread.schedule(this::run, Math.min(FIRST_DELAY_MS, intervalMs), TimeUnit.MILLISECONDS);
   }
 
   /** The error of the last round; empty if it succeeded. Callable from any thread. */
-  String lastError() {
+  public String lastError() {
     return lastError;
   }
 
@@ -57,7 +62,7 @@ final class ReplicationLoop implements AutoCloseable {
     try {
       round.run();
       if (!lastError.isEmpty()) {
-        LOG.info("peer {}: {} resumed", peer, operation);
+        LOG.info("{} resumed", subject);
       }
       lastError = "";
       backoffMs.reset();
@@ -80,7 +85,7 @@ final class ReplicationLoop implements AutoCloseable {
     String text = expected ? String.valueOf(e.getMessage()) : e.toString();
     if (lastError.isEmpty()) {
       LOG.warn(
-          "peer {}: {} is paused, no data is lost: {}", peer, operation, text, expected ? null : e);
+          "{} is paused, no data is lost: {}", subject, text, expected ? null : e);
     }
     lastError = text;
   }

@@ -1,0 +1,50 @@
+package org.mesohub.node.delivery;
+
+import org.mesohub.api.FederationApi;
+import org.mesohub.api.access.NetworkDescriptions;
+import java.util.function.Supplier;
+import org.mesohub.cluster.raft.CatalogueLog;
+import org.mesohub.api.NodeApi;
+import java.util.function.LongSupplier;
+import org.mesohub.federation.LocalCommits;
+import org.mesohub.support.concurrent.Futures;
+import org.jspecify.annotations.Nullable;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.nio.file.Path;
+import org.mesohub.weather.statistics.Workspace;
+import org.mesohub.api.settings.Settings;
+import org.mesohub.query.alerts.Transport;
+
+/**
+ * What deliveries use of a node.
+ *
+ * @param node serves a caller within its scope
+ * @param data the node's data folder
+ */
+public record DeliveryParts(
+    Context context,
+    NodeApi node,
+    FederationApi federation,
+    LocalCommits commits,
+    CatalogueLog catalogue,
+    NetworkDescriptions networks,
+    Supplier<Workspace> workspaces,
+    Supplier<Transport> transport,
+    Path data,
+    LongSupplier clockMicros) {
+
+  Settings settings() {
+    return new Settings(catalogue);
+  }
+
+  long now() {
+    return clockMicros.getAsLong();
+  }
+
+  /** Makes a call on the context, blocks until it ends, and throws its failure. */
+  <T extends @Nullable Object> T await(Supplier<Future<T>> call) {
+    return Future.<T>future(end -> context.runOnContext(started -> Futures.attempt(call).onComplete(end)))
+        .await();
+  }
+}

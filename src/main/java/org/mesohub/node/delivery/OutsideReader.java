@@ -1,0 +1,191 @@
+package org.mesohub.node.delivery;
+
+import org.mesohub.query.question.Answerer;
+import java.util.Set;
+import org.mesohub.observation.QualifiedName;
+import org.mesohub.api.NetworkScope;
+import java.util.List;
+import org.mesohub.api.ApiException;
+import org.mesohub.query.context.Notices;
+import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.mesohub.api.ResultDrain;
+import org.mesohub.api.routing.AccessRules;
+import java.util.Optional;
+import org.mesohub.support.concurrent.Futures;
+import org.mesohub.query.question.Owners;
+import org.mesohub.api.FederationApi;
+import org.mesohub.query.question.ReportAnswer;
+import org.mesohub.query.context.ReadContext;
+import java.util.function.Predicate;
+import org.mesohub.api.PreparedRead;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.query.question.Question;
+import org.mesohub.api.routing.Grant;
+import org.mesohub.api.routing.Ticket;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.Column;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.api.Caller;
+import io.vertx.core.Future;
+import org.mesohub.weather.report.Report;
+import org.mesohub.weather.report.ReportRequest;
+import java.time.Duration;
+import org.mesohub.observation.TimeRange;
+
+/**
+ * Reads one snapshot of this cluster for a recipient, who gets what visitors would. Every read of a
+ * delivery goes through it. Blocks.
+ */
+final class OutsideReader implements AutoCloseable {
+  private static final Caller CALLER = new Caller("(deliveries)", Long.MAX_VALUE);
+
+  private final DeliveryParts parts;
+  private final Selection selection;
+  private final ReadContext context;
+  private final Runnable release;
+  private @Nullable List<StationInfo> stations;
+
+  /**
+   * Fails as FORBIDDEN unless all the networks may leave the organisation.
+   *
+   * @param asked names its networks
+   */
+  OutsideReader(DeliveryParts parts, Selection asked) {
+    this.parts = parts;
+    this.selection = parts.node().calledBy(CALLER).canonical(asked);
+    selection.networks().forEach(network -> requirePassable(parts.federation(), network));
+    this.context = context(parts, CALLER.within(NetworkScope.of(selection.networks())).asOutsider());
+    this.release = context.hold();
+  }
+
+  private static ReadContext context(DeliveryParts parts, Caller caller) {
+    return ReadContext.of(parts.node(), parts.federation(), caller, Duration.ZERO, Notices.acceptingFailures());
+  }
+
+  /**
+   * The networks that a selection names, or else those in which it has stations now. A delivery keeps
+   * them, so that no later network reaches its recipient.
+   */
+  static Set<String> networksOf(DeliveryParts parts, Selection asked) {
+    ReadContext inside = context(parts, CALLER);
+    Set<String> named = inside.canonical(asked).namedNetworks();
+    if (named.isEmpty()) {
+      return stations(parts, inside, asked).stream().map(one -> one.key().network()).collect(Collectors.toSet());
+    }
+    Set<String> stored = parts.await(inside::networks);
+    for (String network : named) {
+      requirePassable(parts.federation(), network);
+      if (QualifiedName.isQualified(network) && !stored.contains(network)) {
+        throw ApiException.invalid(
+            "this cluster has no copy of the network %s to deliver from; run 'mesohub peer copy' first".formatted(network));
+      }
+    }
+    return named;
+  }
+
+  private static void requirePassable(FederationApi federation, String network) {
+    AccessRules rules = federation.shares();
+    boolean granted =
+        QualifiedName.isQualified(network)
+            ? rules.received().getOrDefault(network, Set.of()).contains(Grant.FORWARD)
+            : federation.announced().stream()
+                .filter(joint -> joint.network().equals(network))
+                .allMatch(joint -> joint.grants().contains(Grant.FORWARD));
+    if (!granted) {
+      throw new ApiException(
+          ApiException.Reason.FORBIDDEN,
+          "the network %s has rows of another cluster, which does not allow passing them on; ask for 'mesohub peer share --allow forward'"
+              .formatted(network));
+    }
+    if (rules.policy().denied(List.of(Ticket.ANONYMOUS)).contains(network)) {
+      throw new ApiException(
+          ApiException.Reason.FORBIDDEN,
+          "a sharing policy keeps the network %s from outside readers; make the policy public, or deliver another network"
+              .formatted(network));
+    }
+  }
+
+  /** With the present names of its networks. */
+  Selection selection() {
+    return selection;
+  }
+
+  /** The selected stations, whatever their rows, in key order. */
+  List<StationInfo> stations() {
+    if (stations == null) {
+      stations = stations(parts, context, selection);
+    }
+    return stations;
+  }
+
+  private static List<StationInfo> stations(DeliveryParts parts, ReadContext context, Selection asked) {
+    Selection keys = asked.withRange(TimeRange.ALL).filteredBy(null, List.of());
+    return parts.await(() -> context.select(keys, 0).compose(found -> context.stations(found.selection())));
+  }
+
+  /**
+   * Reads rows in key order, and returns their columns.
+   *
+   * @param wantsMore takes each batch, on another thread, until it returns false
+   */
+  List<Column> read(Question.OfRows question, Predicate<AnswerBatch> wantsMore) {
+    var ended = new AtomicBoolean();
+    // The result reads ahead, so it may offer batches after the last one that was wanted.
+    Function<AnswerBatch, Optional<Boolean>> step =
+        batch -> {
+          ended.set(ended.get() || !wantsMore.test(batch));
+          return ended.get() ? Optional.of(true) : Optional.empty();
+        };
+    return parts.await(() ->
+        (question instanceof Question.Latest latest
+                ? answerer().latest(latest)
+                : answerer().rows((Question.Rows) question))
+            .compose(read -> read.begin().andThen(begun -> read.close()))
+            .compose(result ->
+                ResultDrain.first(result, step)
+                    .andThen(done -> result.close())
+                    .map(result.header().columns())));
+  }
+
+  /** Null if the station has no values in the period. */
+  byte @Nullable [] report(ReportRequest request, Function<Report, byte[]> render) {
+    try {
+      return parts.await(() ->
+          answerer()
+              .report(new Question.Report(request))
+              .compose(answer -> answer.prepare().compose(read -> encode(answer, read, render))));
+    } catch (RuntimeException e) {
+      if (e instanceof ReportRequest.NoDataException || e.getCause() instanceof ReportRequest.NoDataException) {
+        return null;
+      }
+      throw e;
+    }
+  }
+
+  private Future<byte[]> encode(ReportAnswer answer, PreparedRead read, Function<Report, byte[]> render) {
+    return Futures.attempt(() -> {
+          ReportAnswer.Result result = answer.open(parts.context().owner(), read, parts.workspaces());
+          return result.encode(render).andThen(done -> result.close());
+        })
+        .andThen(done -> read.close());
+  }
+
+  private Answerer answerer() {
+    return new Answerer(context, parts.workspaces(), parts.networks(), Owners.NONE);
+  }
+
+  /** What the reads so far could not find. */
+  List<Notice> warnings() {
+    return context.notices().warnings();
+  }
+
+  @Override
+  public void close() {
+    release.run();
+  }
+}
