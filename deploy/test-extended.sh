@@ -2,7 +2,7 @@
 # The checks of CI that deploy/test.sh leaves out: Error Prone, NullAway, the format, deploy/lint.sh, the packages, the compilation of
 # fuzz targets and benchmarks, and all other tests but the slow ones (browsers, third-party clients, a real MongoDB, earlier releases).
 # Installs what is missing: h2load, lintian, nginx, Chromium, Prometheus, mosquitto, rtl_433, the InfluxDB client, aiosmtpd, the JavaScript
-# clients and the linters; with micromamba also MongoDB, the Python clients, the Parquet readers, k6 and grpcurl. Arguments go to Maven.
+# clients and the linters; with micromamba also MongoDB, OpenSSH, the Python clients, the Parquet readers, k6 and grpcurl. Arguments go to Maven.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . deploy/phases.sh
@@ -23,6 +23,7 @@ install_and_lint() {
   install_grpc_clients
   install_js_clients
   install_forged grpcurl bin/grpcurl MESOHUB_GRPCURL grpcurl=1.9
+  install_forged openssh bin/sshd MESOHUB_SSHD openssh=10
   install_prometheus
   deploy/lint.sh --install
   maven -q spotless:check "$@"
