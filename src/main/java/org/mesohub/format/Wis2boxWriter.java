@@ -44,6 +44,9 @@ public final class Wis2boxWriter implements BatchWriter {
   /** The longest mean that stands for an instantaneous value, as in WMO-No. 8. */
   private static final int MEAN_SECONDS_MAX = 600;
 
+  /** In percent. A higher one fails the range check, and is not saturation. */
+  private static final int HUMIDITY_MAX = 110;
+
   private static final long MINUTE_MICROS = 60_000_000;
   private static final int BEFORE_TIME = 3;
   private static final String WIND_PERIOD = "time_period_of_wind";
@@ -90,6 +93,7 @@ public final class Wis2boxWriter implements BatchWriter {
   private final SortedSet<Column> means = new TreeSet<>();
   private final SortedSet<StationKey> unplaced = new TreeSet<>();
   private boolean droppedSeconds;
+  private boolean cappedHumidity;
   private StationKey lastStation = new StationKey("", "");
   private long lastMinute;
 
@@ -160,7 +164,7 @@ public final class Wis2boxWriter implements BatchWriter {
               && !levels.computeIfAbsent(height, first -> stored.level()).equals(stored.level()))) {
         continue;
       }
-      cells.put(feed.entry.heading(), text(feed, row));
+      cells.put(feed.entry.heading(), inRange(stored, text(feed, row)));
       written.add(stored);
       if (stored.intervalSeconds() != feed.entry.column().intervalSeconds()) {
         if (stored.variable().equals("wind_speed") && stored.intervalSeconds() % 60 == 0) {
@@ -201,6 +205,21 @@ public final class Wis2boxWriter implements BatchWriter {
         .divide(feed.entry.factor(), CONVERTED)
         .stripTrailingZeros()
         .toPlainString();
+  }
+
+  /**
+   * csv2bufr drops a humidity above 100%, which sensors report in fog. It rounds a direction just
+   * east of north to 0, which means calm or variable.
+   */
+  private String inRange(Column stored, String text) {
+    double value = Double.parseDouble(text);
+    if (stored.variable().equals("relative_humidity") && value > 100 && value <= HUMIDITY_MAX) {
+      cappedHumidity = true;
+      return "100";
+    }
+    return stored.variable().endsWith("_from_direction") && value > 0 && value <= 0.5
+        ? "360"
+        : text;
   }
 
   private static void addRecorded(Map<String, String> cells, Period period) {
@@ -265,6 +284,9 @@ public final class Wis2boxWriter implements BatchWriter {
     }
     if (!means.isEmpty()) {
       notes.add("means were written as instantaneous values: " + labels(means));
+    }
+    if (cappedHumidity) {
+      notes.add("relative humidity above 100% was written as 100%, the limit of the template");
     }
     if (droppedSeconds) {
       notes.add("the wis2box template has no seconds: times were rounded down to the minute");

@@ -92,6 +92,17 @@ class Wis2boxWriterTest {
   }
 
   @Test
+  void saturation_and_north_survive_the_conversion_to_bufr() {
+    String heading = "station,time,relative_humidity[%],wind_from_direction[deg]";
+
+    assertThat(cells(written(heading, KEY + "100.8,0.2")))
+        .isEqualTo("relative_humidity=100 wind_direction=360");
+    assertThat(writer.notes()).singleElement().asString().contains("humidity above 100%");
+    assertThat(cells(written(heading, "0-840-0-B,2024-05-01T12:00:00Z,99.6,0")))
+        .isEqualTo("relative_humidity=99.6 wind_direction=0");
+  }
+
+  @Test
   void records_supply_what_rows_lack() {
     Map<String, String> ids = Map.of("wigos", "0-20000-0-06260", "wmo", "06260");
     for (Change change :
