@@ -177,9 +177,9 @@ public final class GetCommand implements Callable<Integer> {
       throw CliException.usage(
           "--principal and --deletions require --history, without --count or --format mesowest");
     }
-    if (history && format == OutputFormat.wis2box) {
+    if (history && (format == OutputFormat.wis2box || format == OutputFormat.shef)) {
       throw CliException.usage(
-          "--format wis2box has one version of each row; remove --history, or use csv");
+          "--format " + format + " has one version of each row; remove --history, or use csv");
     }
     if (!rejects && !putId.isEmpty()) {
       throw CliException.usage("--put requires --rejects");

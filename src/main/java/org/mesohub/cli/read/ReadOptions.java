@@ -93,8 +93,11 @@ public final class ReadOptions {
 
   /** As {@link #query}, without {@code --from}, {@code --to} and {@code --zone}. */
   public QueryRequest.Builder queryOfAllTimes() {
-    if (output.target.given() == OutputFormat.wis2box && !filter.units.text().isEmpty()) {
-      throw CliException.usage("--format wis2box has fixed units; remove --units, or use csv");
+    OutputFormat format = output.target.given();
+    if ((format == OutputFormat.wis2box || format == OutputFormat.shef)
+        && !filter.units.text().isEmpty()) {
+      throw CliException.usage(
+          "--format " + format + " has fixed units; remove --units, or use csv");
     }
     return QueryRequest.newBuilder()
         .setSelection(filter.selectionOfAllTimes())

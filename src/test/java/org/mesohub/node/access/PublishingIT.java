@@ -21,7 +21,7 @@ import org.mesohub.node.NodeFixture;
 import org.mesohub.support.hash.Sha256;
 import org.yaml.snakeyaml.Yaml;
 
-/** Descriptions of networks in each interface, exports to cite, and wis2box's template. */
+/** Descriptions of networks in each interface, exports to cite, wis2box's template and SHEF. */
 class PublishingIT {
   private static final String CONFIG =
       """
@@ -325,6 +325,24 @@ class PublishingIT {
         .contains("station set plain/SHED --wigos");
     for (String option : List.of("--units metric", "--history", "--zone Europe/Madrid")) {
       assertThat(ops.refused("get -f wis2box " + option, "")).contains(option.split(" ", -1)[0]);
+    }
+  }
+
+  @Test
+  void shef_withdraws_flagged_values_and_marks_estimates() {
+    ops.ok(
+        "put -",
+        HEADING + "nws,AMSI4,2024-05-01T12:00:00Z,10,2\nnws,AMSI4,2024-05-01T13:00:00Z,11,3");
+    ops.ok(
+        "flag -s AMSI4 -v air_temperature,wind_speed --from 2024-05 --to 2024-06 --as bad --reason fallen");
+    ops.ok("estimate -s nws/AMSI4 -v temp --at 2024-05-01T13:00Z --value 20Cel --reason nearby");
+
+    assertThat(ops.ok("get -f shef -s AMSI4").lines())
+        .containsExactly(
+            ".AR AMSI4 20240501 Z DH1200/TAIRZ M/USIRZ M",
+            ".AR AMSI4 20240501 Z DH1300/TAIRZ 68.0E/USIRZ M");
+    for (String option : List.of("--units metric", "--history", "--zone Europe/Madrid")) {
+      assertThat(ops.refused("get -f shef " + option, "")).contains(option.split(" ", -1)[0]);
     }
   }
 }

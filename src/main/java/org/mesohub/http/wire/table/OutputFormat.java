@@ -38,7 +38,8 @@ public enum OutputFormat {
   arrow((columns, guard) -> new ArrowWriter(columns), Trait.BINARY, Trait.SCHEMA),
   xlsx((columns, guard) -> new XlsxWriter(columns), Trait.BINARY, Trait.NOTES),
   mesowest(null, Trait.FIXED),
-  wis2box(null, Trait.FIXED);
+  wis2box(null, Trait.FIXED),
+  shef(null, Trait.FIXED);
 
   /** What callers must know about a format. */
   public enum Trait {
