@@ -57,6 +57,17 @@ tests:
             exp_annotations: {summary: "mesohub cannot evaluate or deliver station alerts. Run mesohub alerts."}
   - interval: 1m
     input_series:
+      - {series: 'mesohub_delivery_failing{job="mesohub", instance="a", delivery="nws"}', values: 1+0x70}
+      - {series: 'mesohub_delivery_failing{job="mesohub", instance="a", delivery="farm"}', values: 0+0x70}
+    alert_rule_test:
+      - {alertname: MesohubDeliveryFailing, eval_time: 14m, exp_alerts: []}
+      - alertname: MesohubDeliveryFailing
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: mesohub, delivery: nws}
+            exp_annotations: {summary: "mesohub cannot send the delivery nws. Run mesohub deliver list."}
+  - interval: 1m
+    input_series:
       - {series: 'mesohub_damage_missing_chunks{job="mesohub", instance="a"}', values: 0+0x70}
       - {series: 'mesohub_damage_corrupt_chunks{job="mesohub", instance="a"}', values: 1+0x70}
       - {series: 'mesohub_damage_missing_chunks{job="mesohub-2", instance="a"}', values: 0+0x70}

@@ -44,6 +44,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.job }} cannot evaluate or deliver station alerts. Run mesohub alerts."
+      - alert: MesohubDeliveryFailing
+        expr: max by (job, delivery) (mesohub_delivery_failing) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} cannot send the delivery {{ $labels.delivery }}. Run mesohub deliver list."
       - alert: MesohubChunksLost
         expr: max by (job) (mesohub_damage_missing_chunks + mesohub_damage_corrupt_chunks) > 0
         for: 2m

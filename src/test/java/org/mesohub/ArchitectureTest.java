@@ -122,7 +122,7 @@ class ArchitectureTest {
           settings access config local context question alerts wire grpc federation service;
       node.migration: proto observation station segment catalog scan raft api settings local grpc ingest service;
       node: proto heap concurrent disk tls observation station format segment placement catalog scan store bus raft replication
-          overview routing api settings admission access config local cache question monitor alerts http grpc ingest objects mqtt
+          statistics overview routing api settings admission access config local cache question monitor alerts http grpc ingest objects mqtt
           senders federation upkeep deletion backup recovery host service coordination delivery migration;
       cli.export.dataset: hash observation station format catalog;
       cli: proto hash concurrent disk tls net rpc observation station rules format segment placement catalog scan check statistics

@@ -36,6 +36,7 @@ class HouseRulesTest {
           "api/config/ConfigFile", // SnakeYAML
           "node/coordination/ClusterMonitor", // the operating system of another member
           "format/binary/netcdf/Hdf5Datasets", // jHDF
+          "node/delivery/SftpRecipient", // JSch
           "node/StartupChecks", // the operating system
           "storage/store/mongo/MongoErrors"); // the MongoDB driver
 

@@ -25,13 +25,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.api.config.ConfigFile;
 import org.mesohub.node.LeakCheck;
+import org.mesohub.node.NodeFixture;
+import org.mesohub.node.delivery.SshServer;
 import org.mesohub.support.tls.Authority;
 import org.mesohub.support.tls.Certified;
 
 /**
  * Runs the commands of the README, of the written pages for users, and of the pages of the public
- * server and of the lost machine in a temporary folder, on a free port.
+ * server, of the lost machine and of deliveries in a temporary folder, on a free port.
  *
  * <p>An {@code sh} block must succeed silently. In a {@code console} block, each line after {@code
  * $} must print the lines below it, where an ellipsis matches any text within a line, and a line
@@ -147,6 +150,28 @@ class ManualIT {
     afterwards.addAll(
         stepsOf(onLoopback(Files.readString(Path.of("docs/operations/lost-machine.md")))));
     runPublicServer("## Add TLS", afterwards);
+  }
+
+  /** OpenSSH's server stands in for the weather service. */
+  @Test
+  void a_national_feed_and_a_growers_access_are_set_up_as_printed() throws Exception {
+    copyBuiltClone();
+    String yaml = "data: %s\nlisten: 127.0.0.1:%d\n".formatted(root.resolve("data"), port);
+    try (var ssh = new SshServer(root);
+        var _ = new NodeFixture(ConfigFile.parse("farm", yaml, root))) {
+      String page =
+          Files.readString(Path.of("docs/operations/deliveries.md"))
+              .replace("ssh-keygen -q", ssh.keygen() + " -q")
+              .replace("-f nws.key", "-f nws.key; cp nws.key.pub " + ssh.userKey + ".pub")
+              .replace("sftp://farm@ftp.example.gov/incoming", ssh.url())
+              .replace("SHA256:FINGERPRINT", ssh.fingerprint("ed25519"));
+      runInEmptyFolder("deliveries", stepsOf(page));
+      try (Stream<Path> files = Files.list(ssh.incoming)) {
+        assertThat(files.findFirst().orElseThrow())
+            .content()
+            .contains(".AR MLLI4 20250602 Z DH1200/TAIRZ 68.0");
+      }
+    }
   }
 
   @Test

@@ -1,6 +1,5 @@
 package org.mesohub.cli;
 
-import org.mesohub.cli.admin.DeliverCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,6 +18,7 @@ import org.mesohub.cli.admin.CertCommand;
 import org.mesohub.cli.admin.ClusterCommand;
 import org.mesohub.cli.admin.CompactCommand;
 import org.mesohub.cli.admin.ConsoleCommand;
+import org.mesohub.cli.admin.DeliverCommand;
 import org.mesohub.cli.admin.LeaderCommand;
 import org.mesohub.cli.admin.NetworkCommand;
 import org.mesohub.cli.admin.NodeCommand;

@@ -84,8 +84,7 @@ public final class ReplicationLoop implements AutoCloseable {
     boolean expected = e instanceof PeerFailure || e instanceof ApiException;
     String text = expected ? String.valueOf(e.getMessage()) : e.toString();
     if (lastError.isEmpty()) {
-      LOG.warn(
-          "{} is paused, no data is lost: {}", subject, text, expected ? null : e);
+      LOG.warn("{} is paused, no data is lost: {}", subject, text, expected ? null : e);
     }
     lastError = text;
   }

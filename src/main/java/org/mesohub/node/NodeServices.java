@@ -1,9 +1,5 @@
 package org.mesohub.node;
 
-import org.mesohub.node.delivery.DeliveryParts;
-import org.mesohub.api.access.NetworkDescriptions;
-import org.mesohub.node.delivery.Deliveries;
-import org.mesohub.federation.LocalCommits;
 import static org.mesohub.node.NodeContext.started;
 
 import io.vertx.core.Future;
@@ -17,6 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Caller;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.access.NetworkDescriptions;
 import org.mesohub.api.access.ScopedNode;
 import org.mesohub.api.config.HostPort;
 import org.mesohub.api.config.NodeConfig;
@@ -33,6 +30,8 @@ import org.mesohub.input.ingest.NetworkRules;
 import org.mesohub.input.objects.ObjectParts;
 import org.mesohub.node.Shutdown.Step;
 import org.mesohub.node.deletion.Deletion;
+import org.mesohub.node.delivery.Deliveries;
+import org.mesohub.node.delivery.DeliveryParts;
 import org.mesohub.node.host.DiskSpaceMonitor;
 import org.mesohub.node.host.HostNames;
 import org.mesohub.node.host.NodeIdentity;

@@ -1,6 +1,5 @@
 package org.mesohub.node;
 
-import org.mesohub.weather.statistics.Workspace;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.util.internal.PlatformDependent;
@@ -64,6 +63,7 @@ import org.mesohub.storage.placement.Members;
 import org.mesohub.support.heap.HeapPlan;
 import org.mesohub.support.tls.ClusterTrusts;
 import org.mesohub.support.tls.PublicTls;
+import org.mesohub.weather.statistics.Workspace;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

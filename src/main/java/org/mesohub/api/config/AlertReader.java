@@ -98,15 +98,18 @@ final class AlertReader {
         required(
                 item,
                 "when",
-                matching("silent, suspect, undelivered or a condition such as \"TMPF < 32\"", ".*\\S.*"))
+                matching(
+                    "silent, suspect, undelivered or a condition such as \"TMPF < 32\"", ".*\\S.*"))
             .strip();
     var test = AlertCondition.ofState(when);
-    if (!Set.of("", AlertSettings.SILENT, AlertSettings.SUSPECT, AlertSettings.UNDELIVERED).contains(when)) {
+    if (!Set.of("", AlertSettings.SILENT, AlertSettings.SUSPECT, AlertSettings.UNDELIVERED)
+        .contains(when)) {
       try {
         test = AlertCondition.parse(when);
       } catch (InvalidQueryException e) {
         item.problem(
-            "when", e.getMessage() + (when.matches("\\w+") ? "; or silent, suspect or undelivered" : ""));
+            "when",
+            e.getMessage() + (when.matches("\\w+") ? "; or silent, suspect or undelivered" : ""));
       }
     } else {
       List.of("resolveAfter", "margin").stream()
@@ -116,7 +119,10 @@ final class AlertReader {
     if (when.equals(AlertSettings.UNDELIVERED)) {
       List.of("networks", "stations").stream()
           .filter(item::has)
-          .forEach(key -> item.problem(key, "undelivered watches all deliveries; remove it, and use a token for all networks"));
+          .forEach(key ->
+              item.problem(
+                  key,
+                  "undelivered watches all deliveries; remove it, and use a token for all networks"));
     }
 
     var rule =

@@ -1,6 +1,5 @@
 package org.mesohub.api.config;
 
-import java.util.Optional;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.storage.scan.Condition;
 
@@ -67,7 +67,8 @@ public record AlertSettings(
   /**
    * One rule.
    *
-   * @param when {@link #SILENT}, {@link #SUSPECT}, {@link #UNDELIVERED}, or the text of {@code condition} with its unit
+   * @param when {@link #SILENT}, {@link #SUSPECT}, {@link #UNDELIVERED}, or the text of {@code
+   *     condition} with its unit
    * @param window the time over which the condition totals an amount; zero for single values
    * @param assumesUnit whether the unit was assumed, and so does not apply to a user's own column
    * @param warnings what was assumed about {@code when}, and what is probably a mistake in it

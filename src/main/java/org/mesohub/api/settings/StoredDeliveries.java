@@ -1,16 +1,18 @@
 package org.mesohub.api.settings;
 
-import org.mesohub.storage.catalog.Registers;
-import java.util.TreeMap;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.mesohub.proto.internal.v1.DeliverySetting;
+import org.mesohub.storage.catalog.Registers;
 
 /** The deliveries in the replicated log, by name. */
 public final class StoredDeliveries {
-  public static final Settings.Kind<DeliverySetting> KIND = kind("delivery", BackupPolicy.Part.ACCESS);
+  public static final Settings.Kind<DeliverySetting> KIND =
+      kind("delivery", BackupPolicy.Part.ACCESS);
 
   /** The deliveries that a restore has brought back, and that send nothing yet. */
-  public static final Settings.Kind<DeliverySetting> PAUSED = kind("paused-delivery", BackupPolicy.Part.PAUSED);
+  public static final Settings.Kind<DeliverySetting> PAUSED =
+      kind("paused-delivery", BackupPolicy.Part.PAUSED);
 
   public static final String PAUSE = "it is paused since a restore; run 'mesohub access resume'";
 
@@ -49,7 +51,8 @@ public final class StoredDeliveries {
     PAUSED
         .in(registers)
         .forEach((name, one) ->
-            stopped.putIfAbsent(name, one.toBuilder().setFailure(PAUSE).clearFailingSinceUs().build()));
+            stopped.putIfAbsent(
+                name, one.toBuilder().setFailure(PAUSE).clearFailingSinceUs().build()));
     stopped.values().removeIf(one -> one.getFailure().isEmpty());
     return stopped;
   }

@@ -72,7 +72,8 @@ public final class AlertsCommand extends ClientCommand {
         names = "--set",
         required = true,
         paramLabel = "WHEN",
-        description = "Store or replace the rule NAME: a condition, silent, suspect or undelivered.")
+        description =
+            "Store or replace the rule NAME: a condition, silent, suspect or undelivered.")
     String when = "";
 
     @Option(names = "--for", paramLabel = "DURATION", description = "How long it must hold.")

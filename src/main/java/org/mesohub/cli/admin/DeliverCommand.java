@@ -1,30 +1,29 @@
 package org.mesohub.cli.admin;
 
-import org.mesohub.cli.option.ClientCommand;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
-import org.mesohub.cli.option.ConnectionOptions;
-import org.mesohub.cli.option.OutputOption;
-import org.mesohub.proto.v1.SettingsServiceGrpcClient;
-import org.mesohub.proto.v1.SettingChange;
-import org.mesohub.cli.client.NodeClient;
-import org.mesohub.proto.v1.ListDeliveriesRequest;
-import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.proto.v1.Delivery;
-import org.mesohub.cli.terminal.ListOutput;
-import java.time.Instant;
-import org.mesohub.Internal;
-import org.mesohub.proto.v1.DeliveryName;
-import org.mesohub.cli.option.FormulaGuardOption;
-import org.mesohub.cli.terminal.CliException;
 import io.vertx.grpc.common.ServiceMethod;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.option.ClientCommand;
+import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.option.OutputOption;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.cli.terminal.ListOutput;
+import org.mesohub.proto.v1.Delivery;
+import org.mesohub.proto.v1.DeliveryName;
+import org.mesohub.proto.v1.ListDeliveriesRequest;
+import org.mesohub.proto.v1.ListDeliveriesResponse.Status;
+import org.mesohub.proto.v1.SettingChange;
+import org.mesohub.proto.v1.SettingsServiceGrpcClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import java.util.concurrent.Callable;
-import org.mesohub.proto.v1.ListDeliveriesResponse.Status;
 
 /** Manages the stored deliveries. */
 @Internal
@@ -36,7 +35,9 @@ public final class DeliverCommand extends ClientCommand {
   @Parameters(paramLabel = "NAME", arity = "0..1", description = "The delivery to test.")
   @Nullable String tested;
 
-  @Option(names = "--test", description = "Send a file now: the waiting rows, or else the latest ones.")
+  @Option(
+      names = "--test",
+      description = "Send a file now: the waiting rows, or else the latest ones.")
   boolean tests;
 
   public DeliverCommand(Console console) {
@@ -46,15 +47,20 @@ public final class DeliverCommand extends ClientCommand {
   @Override
   public Integer call() {
     if (tested == null || !tests) {
-      throw CliException.usage("expected set, list, remove or NAME --test; see: mesohub deliver --help");
+      throw CliException.usage(
+          "expected set, list, remove or NAME --test; see: mesohub deliver --help");
     }
     return test(connection, tested);
   }
 
-  @Command(name = "set", mixinStandardHelpOptions = true, description = "Store a delivery, or replace it. The leader runs it.")
+  @Command(
+      name = "set",
+      mixinStandardHelpOptions = true,
+      description = "Store a delivery, or replace it. The leader runs it.")
   int set(
       @Mixin ConnectionOptions connection,
-      @Parameters(paramLabel = "NAME", description = "It begins the name of each file.") String name,
+      @Parameters(paramLabel = "NAME", description = "It begins the name of each file.")
+          String name,
       @Mixin DeliveryOptions options,
       @Option(names = "--test", description = "Then send a file at once.") boolean test) {
     change(connection, SettingsServiceGrpcClient.SetDelivery, options.delivery(name));
@@ -62,16 +68,28 @@ public final class DeliverCommand extends ClientCommand {
   }
 
   private int test(ConnectionOptions connection, String name) {
-    return change(connection, SettingsServiceGrpcClient.TestDelivery, DeliveryName.newBuilder().setName(name).build());
+    return change(
+        connection,
+        SettingsServiceGrpcClient.TestDelivery,
+        DeliveryName.newBuilder().setName(name).build());
   }
 
-  @Command(name = "remove", mixinStandardHelpOptions = true, description = "Remove a delivery, with its backlog.")
-  int remove(@Mixin ConnectionOptions connection, @Parameters(paramLabel = "NAME", description = "The delivery.") String name) {
-    return change(connection, SettingsServiceGrpcClient.RemoveDelivery, DeliveryName.newBuilder().setName(name).build());
+  @Command(
+      name = "remove",
+      mixinStandardHelpOptions = true,
+      description = "Remove a delivery, with its backlog.")
+  int remove(
+      @Mixin ConnectionOptions connection,
+      @Parameters(paramLabel = "NAME", description = "The delivery.") String name) {
+    return change(
+        connection,
+        SettingsServiceGrpcClient.RemoveDelivery,
+        DeliveryName.newBuilder().setName(name).build());
   }
 
   /** The last line is the result, and the others are warnings. */
-  private <Q> int change(ConnectionOptions connection, ServiceMethod<SettingChange, Q> method, Q request) {
+  private <Q> int change(
+      ConnectionOptions connection, ServiceMethod<SettingChange, Q> method, Q request) {
     try (NodeClient client = connection.connect(console)) {
       List<String> lines = client.change(method, request).getText().lines().toList();
       lines.subList(0, lines.size() - 1).forEach(console::message);
@@ -80,15 +98,22 @@ public final class DeliverCommand extends ClientCommand {
     }
   }
 
-  @Command(name = "list", mixinStandardHelpOptions = true, description = "List the deliveries with their last success, backlog and failure.")
-  int list(@Mixin ConnectionOptions connection, @Mixin OutputOption output, @Mixin FormulaGuardOption guard) {
+  @Command(
+      name = "list",
+      mixinStandardHelpOptions = true,
+      description = "List the deliveries with their last success, backlog and failure.")
+  int list(
+      @Mixin ConnectionOptions connection,
+      @Mixin OutputOption output,
+      @Mixin FormulaGuardOption guard) {
     var list =
         new ListOutput(
             output.format(console),
             "name,state,last_success:time,backlog,every,to,sends,failing_since:time,failure");
     try (NodeClient client = connection.connect(console)) {
       var request = ListDeliveriesRequest.getDefaultInstance();
-      for (Status one : client.call(SettingsServiceGrpcClient.ListDeliveries, request).getDeliveriesList()) {
+      for (Status one :
+          client.call(SettingsServiceGrpcClient.ListDeliveries, request).getDeliveriesList()) {
         Delivery delivery = one.getDelivery();
         list.row(
             delivery.getName(),
@@ -111,8 +136,13 @@ public final class DeliverCommand extends ClientCommand {
 
   private static String content(Delivery delivery) {
     var selection = delivery.getSelection();
-    List<String> names = selection.getStationsCount() > 0 ? selection.getStationsList() : selection.getNetworksList();
-    return (delivery.getFormat() + (delivery.getReport() ? " reports of " : " rows of ")).stripLeading() + String.join(" ", names);
+    List<String> names =
+        selection.getStationsCount() > 0
+            ? selection.getStationsList()
+            : selection.getNetworksList();
+    return (delivery.getFormat() + (delivery.getReport() ? " reports of " : " rows of "))
+            .stripLeading()
+        + String.join(" ", names);
   }
 
   private static String time(long micros) {

@@ -1,26 +1,25 @@
 package org.mesohub.cli.admin;
 
-import org.mesohub.cli.option.StationOptions;
-import java.time.ZoneId;
-import org.mesohub.cli.option.WhereArgument;
-import java.util.List;
-import org.mesohub.cli.option.SelectionOptions;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.charset.StandardCharsets;
-import org.mesohub.cli.option.TimeArgument;
 import java.io.IOException;
-import org.mesohub.proto.v1.Delivery;
-import org.mesohub.api.RangeCodec;
-import org.mesohub.proto.v1.DeliveryDestination;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.ArrayList;
-import org.mesohub.cli.terminal.CliException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.RangeCodec;
+import org.mesohub.cli.option.SelectionOptions;
+import org.mesohub.cli.option.StationOptions;
+import org.mesohub.cli.option.TimeArgument;
+import org.mesohub.cli.option.WhereArgument;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.proto.v1.Delivery;
+import org.mesohub.proto.v1.DeliveryDestination;
+import org.mesohub.proto.v1.Selection;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import org.mesohub.proto.v1.Selection;
-import java.nio.file.Path;
-import org.mesohub.observation.TimeRange;
 
 /** The options of {@code deliver set}. The node checks their values. */
 final class DeliveryOptions {
@@ -28,55 +27,98 @@ final class DeliveryOptions {
 
   @Mixin StationOptions stations = new StationOptions();
 
-  @Option(names = "--to", required = true, paramLabel = "URL",
+  @Option(
+      names = "--to",
+      required = true,
+      paramLabel = "URL",
       description = "file:/FOLDER, https://HOST/PATH, sftp://USER@HOST/FOLDER or mailto:ADDRESS.")
   String to = "";
 
-  @Option(names = "--every", required = true, paramLabel = "INTERVAL",
+  @Option(
+      names = "--every",
+      required = true,
+      paramLabel = "INTERVAL",
       description = "A duration such as 5min, 1h or 1d; with --report, month or year.")
   String every = "";
 
-  @Option(names = {"--format", "-f"}, paramLabel = "FORMAT",
+  @Option(
+      names = {"--format", "-f"},
+      paramLabel = "FORMAT",
       description = "One of get (default: csv); with --report, html (the default), xlsx or json.")
   String format = "";
 
-  @Option(names = "--from", paramLabel = "TIME",
-      description = "Also send the stored rows from this time on, and never earlier ones (default: what is put or corrected from now on).")
+  @Option(
+      names = "--from",
+      paramLabel = "TIME",
+      description =
+          "Also send the stored rows from this time on, and never earlier ones (default: what is put or corrected from now on).")
   @Nullable String from;
 
-  @Option(names = "--report", description = "Send the climate report of each station instead of rows.")
+  @Option(
+      names = "--report",
+      description = "Send the climate report of each station instead of rows.")
   boolean report;
 
-  @Option(names = {"--var", "-v"}, paramLabel = "NAME", split = ",", description = "Variables, named as in get (default: all).")
+  @Option(
+      names = {"--var", "-v"},
+      paramLabel = "NAME",
+      split = ",",
+      description = "Variables, named as in get (default: all).")
   List<String> variables = new ArrayList<>();
 
-  @Option(names = "--column", paramLabel = "NAME=SOURCE", split = ",",
-      description = "The recipient's columns, in order. A source is network, station, time or a variable. Repeatable or comma-separated.")
+  @Option(
+      names = "--column",
+      paramLabel = "NAME=SOURCE",
+      split = ",",
+      description =
+          "The recipient's columns, in order. A source is network, station, time or a variable. Repeatable or comma-separated.")
   List<String> columns = new ArrayList<>();
 
-  @Option(names = "--station-ids", paramLabel = "SCHEME",
+  @Option(
+      names = "--station-ids",
+      paramLabel = "SCHEME",
       description = "Name stations by their identifiers of this scheme; see: station set --id.")
   String stationIds = "";
 
-  @Option(names = {"--where", "-w"}, paramLabel = "CONDITION", description = "Condition, as in get. Repeatable: all must match.")
+  @Option(
+      names = {"--where", "-w"},
+      paramLabel = "CONDITION",
+      description = "Condition, as in get. Repeatable: all must match.")
   List<String> where = new ArrayList<>();
 
-  @Option(names = "--units", paramLabel = "UNITS", description = "As in get, such as metric, us or metric,air_temperature=K.")
+  @Option(
+      names = "--units",
+      paramLabel = "UNITS",
+      description = "As in get, such as metric, us or metric,air_temperature=K.")
   String units = "";
 
-  @Option(names = "--zone", paramLabel = "ZONE", description = "Zone of --from and of the times sent (default: UTC).")
+  @Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      description = "Zone of --from and of the times sent (default: UTC).")
   String zone = "";
 
-  @Option(names = "--derive", description = "Compute the variables that were not observed, as in get.")
+  @Option(
+      names = "--derive",
+      description = "Compute the variables that were not observed, as in get.")
   boolean derive;
 
-  @Option(names = "--host-key", paramLabel = "FINGERPRINT", description = "For sftp: the server's key, as SHA256:….")
+  @Option(
+      names = "--host-key",
+      paramLabel = "FINGERPRINT",
+      description = "For sftp: the server's key, as SHA256:….")
   String hostKey = "";
 
-  @Option(names = "--key", paramLabel = "FILE", description = "For sftp: the private key to log in with. The cluster stores it.")
+  @Option(
+      names = "--key",
+      paramLabel = "FILE",
+      description = "For sftp: the private key to log in with. The cluster stores it.")
   @Nullable Path key;
 
-  @Option(names = "--header", paramLabel = "'NAME: VALUE'", description = "For HTTP, such as 'Authorization: Bearer …'. Repeatable.")
+  @Option(
+      names = "--header",
+      paramLabel = "'NAME: VALUE'",
+      description = "For HTTP, such as 'Authorization: Bearer …'. Repeatable.")
   List<String> headers = new ArrayList<>();
 
   Delivery delivery(String name) {
@@ -99,7 +141,11 @@ final class DeliveryOptions {
         .addAllColumns(columns)
         .setStationIds(stationIds)
         .setDestination(
-            DeliveryDestination.newBuilder().setUrl(to).setHostKey(hostKey).setPrivateKey(privateKey()).addAllHeaders(headers))
+            DeliveryDestination.newBuilder()
+                .setUrl(to)
+                .setHostKey(hostKey)
+                .setPrivateKey(privateKey())
+                .addAllHeaders(headers))
         .build();
   }
 

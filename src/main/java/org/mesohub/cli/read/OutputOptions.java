@@ -1,6 +1,5 @@
 package org.mesohub.cli.read;
 
-import org.mesohub.http.wire.table.Headings;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.function.LongSupplier;
@@ -15,6 +14,7 @@ import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.OutputFile;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
+import org.mesohub.http.wire.table.Headings;
 import org.mesohub.http.wire.table.OutputFormat;
 import org.mesohub.http.wire.table.OutputFormat.Trait;
 import org.mesohub.observation.Wording;

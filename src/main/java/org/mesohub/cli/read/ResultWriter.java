@@ -1,49 +1,33 @@
 package org.mesohub.cli.read;
 
-import org.mesohub.http.wire.table.ObservationWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.TerminalWidth;
-import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
-import org.mesohub.format.CsvWriter;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormulaGuard;
-import org.mesohub.format.JsonWriter;
-import org.mesohub.format.MesoWestWriter;
-import org.mesohub.format.NdjsonWriter;
 import org.mesohub.format.RowStyle;
-import org.mesohub.format.Wis2boxWriter;
-import org.mesohub.http.wire.table.GenericWriter;
+import org.mesohub.http.wire.table.ObservationWriter;
 import org.mesohub.http.wire.table.OutputFormat;
 import org.mesohub.http.wire.table.OutputFormat.Trait;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Provenance;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
-import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.storage.scan.AnswerBatch;
-import org.mesohub.storage.scan.Channels;
 import org.mesohub.storage.scan.HistoryColumns;
 import org.mesohub.storage.scan.Quality;
-import org.mesohub.storage.scan.ValueMark;
 
 /**
  * Writes a query result in an output format. Decoding and formatting run on the calling thread
@@ -155,7 +139,9 @@ public final class ResultWriter {
   /** The commit times of a history are texts, so the writers do not convert them. */
   private ObservationBatch inZone(ObservationBatch rows) {
     int index = history && !style.isUtc() ? rows.indexOf(Provenance.COMMIT_TIME).orElse(-1) : -1;
-    return index < 0 ? rows : ObservationWriter.withTexts(rows, index, time -> style.time(Timestamps.parse(time)));
+    return index < 0
+        ? rows
+        : ObservationWriter.withTexts(rows, index, time -> style.time(Timestamps.parse(time)));
   }
 
   private List<Column> shown(List<Column> columns) {

@@ -1,6 +1,5 @@
 package org.mesohub.federation.sync;
 
-import org.mesohub.federation.ReplicationLoop;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -9,6 +8,7 @@ import org.mesohub.api.routing.Choice;
 import org.mesohub.federation.FederationSettings;
 import org.mesohub.federation.FederationSettings.Peer;
 import org.mesohub.federation.LocalCommits;
+import org.mesohub.federation.ReplicationLoop;
 import org.mesohub.federation.peer.PeerClient;
 import org.mesohub.federation.peer.PeerFailure;
 import org.mesohub.grpc.PeerEditCodec;

@@ -1,6 +1,5 @@
 package org.mesohub.federation.sync;
 
-import org.mesohub.federation.ReplicationLoop;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +22,7 @@ import org.mesohub.api.routing.PassCursor;
 import org.mesohub.api.routing.PassCursor.ChoiceId;
 import org.mesohub.federation.FederationSettings.Pull;
 import org.mesohub.federation.LocalCommits;
+import org.mesohub.federation.ReplicationLoop;
 import org.mesohub.federation.peer.LinkMessages;
 import org.mesohub.federation.peer.PeerClient;
 import org.mesohub.federation.peer.PeerTracker;

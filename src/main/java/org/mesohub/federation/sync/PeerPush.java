@@ -1,6 +1,5 @@
 package org.mesohub.federation.sync;
 
-import org.mesohub.federation.ReplicationLoop;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.mesohub.api.routing.DaysPart;
 import org.mesohub.api.routing.PassCursor;
 import org.mesohub.api.routing.PassCursor.ChoiceId;
 import org.mesohub.federation.LocalCommits;
+import org.mesohub.federation.ReplicationLoop;
 import org.mesohub.federation.peer.PeerTracker;
 import org.mesohub.federation.peer.SingleResponseCalls;
 import org.mesohub.observation.station.Disclosures;

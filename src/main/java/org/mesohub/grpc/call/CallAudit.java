@@ -26,7 +26,8 @@ import org.mesohub.proto.v1.ScrubRequest;
  */
 public final class CallAudit {
   private static final int ITEMS_MAX = 100;
-  private static final Set<String> SECRETS = Set.of("token", "proxy", "webhook", "url", "private_key", "headers");
+  private static final Set<String> SECRETS =
+      Set.of("token", "proxy", "webhook", "url", "private_key", "headers");
 
   private final RefusalLog refusals;
   private final String method;

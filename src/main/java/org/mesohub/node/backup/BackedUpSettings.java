@@ -1,6 +1,5 @@
 package org.mesohub.node.backup;
 
-import org.mesohub.api.settings.StoredDeliveries;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,6 +18,7 @@ import org.mesohub.api.settings.RememberedAnswers;
 import org.mesohub.api.settings.Settings;
 import org.mesohub.api.settings.StoredAccess;
 import org.mesohub.api.settings.StoredConsoles;
+import org.mesohub.api.settings.StoredDeliveries;
 import org.mesohub.api.settings.StoredDisclosures;
 import org.mesohub.api.settings.StoredSite;
 import org.mesohub.proto.internal.v1.BackupNotes;

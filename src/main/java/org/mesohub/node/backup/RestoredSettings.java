@@ -1,6 +1,5 @@
 package org.mesohub.node.backup;
 
-import org.mesohub.api.settings.StoredDeliveries;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -23,6 +22,7 @@ import org.mesohub.api.settings.Partner;
 import org.mesohub.api.settings.PausedAccess;
 import org.mesohub.api.settings.Settings;
 import org.mesohub.api.settings.StoredAccess;
+import org.mesohub.api.settings.StoredDeliveries;
 import org.mesohub.api.settings.StoredDisclosures;
 import org.mesohub.proto.internal.v1.BackupNotes;
 import org.mesohub.proto.internal.v1.Entry;

@@ -1,21 +1,21 @@
 package org.mesohub.node.delivery;
 
-import java.util.List;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.Collection;
 import java.util.HashMap;
-import org.mesohub.storage.scan.aggregate.RunBounds;
-import org.mesohub.observation.ObservationBatch;
-import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import org.mesohub.observation.station.Edit;
-import org.mesohub.observation.station.Change;
-import org.mesohub.observation.station.Ledger;
-import org.mesohub.storage.segment.Tombstone;
-import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Ledger;
+import org.mesohub.storage.scan.aggregate.RunBounds;
+import org.mesohub.storage.segment.Tombstone;
 
 /**
  * The times of one day at which the reviewed rows of stations may differ from those of an earlier
@@ -42,7 +42,8 @@ final class ChangedRows {
     this.day = day.range();
     edits.stream()
         .filter(one -> touches(one.range))
-        .forEach(one -> edited.computeIfAbsent(one.station, key -> new ArrayList<>()).add(one.range));
+        .forEach(
+            one -> edited.computeIfAbsent(one.station, key -> new ArrayList<>()).add(one.range));
     deletions.stream().filter(one -> touches(one.range())).forEach(this.deletions::add);
   }
 
@@ -50,7 +51,9 @@ final class ChangedRows {
     return !range.intersect(day).isEmpty();
   }
 
-  /** The rules and joins of stations that were made, withdrawn or put back in force after a commit. */
+  /**
+   * The rules and joins of stations that were made, withdrawn or put back in force after a commit.
+   */
   static List<Edited> editedAfter(Ledger ledger, long commit) {
     var changed = new ArrayList<Edited>();
     var targets = new HashSet<StationKey>();
@@ -64,7 +67,9 @@ final class ChangedRows {
       switch (edit.change()) {
         case Change.Withdraw withdraw -> targets.add(new StationKey(network, withdraw.target()));
         case Change.Rule rule ->
-            changed.add(new Edited(edit.station(), rule.isOfDays() ? widened(edit.period()) : edit.period()));
+            changed.add(
+                new Edited(
+                    edit.station(), rule.isOfDays() ? widened(edit.period()) : edit.period()));
         case Change.Rename rename when rename.join() != null -> {
           changed.add(new Edited(edit.station(), TimeRange.ALL));
           changed.add(new Edited(new StationKey(network, rename.id()), TimeRange.ALL));
@@ -88,12 +93,14 @@ final class ChangedRows {
   void add(ObservationBatch versions) {
     for (int from = 0, to; from < versions.rows(); from = to) {
       to = RunBounds.end(versions.station(), from, versions.rows());
-      List<TimeRange> ranges = put.computeIfAbsent(versions.stationAt(from), key -> new ArrayList<>(1));
+      List<TimeRange> ranges =
+          put.computeIfAbsent(versions.stationAt(from), key -> new ArrayList<>(1));
       long[] times = versions.timeMicros();
       if (ranges.size() + to - from <= RANGES_MAX) {
         Arrays.stream(times, from, to).forEach(time -> ranges.add(new TimeRange(time, time + 1)));
       } else {
-        TimeRange all = ranges.stream().reduce(new TimeRange(times[from], times[to - 1] + 1), TimeRange::span);
+        TimeRange all =
+            ranges.stream().reduce(new TimeRange(times[from], times[to - 1] + 1), TimeRange::span);
         ranges.clear();
         ranges.add(all);
       }

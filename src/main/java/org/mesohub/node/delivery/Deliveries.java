@@ -1,43 +1,40 @@
 package org.mesohub.node.delivery;
 
-import org.mesohub.api.settings.StoredDeliveries;
-import org.mesohub.support.concurrent.Threads;
-import java.util.concurrent.CompletableFuture;
-import org.mesohub.storage.catalog.CatalogueState;
-import org.mesohub.node.service.SettingsCalls;
-import java.util.ArrayList;
-import java.util.Set;
-import org.mesohub.api.config.AlertSettings;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.OptionalLong;
-import org.mesohub.storage.catalog.Registers;
-import java.util.List;
-import org.mesohub.api.ApiException;
-import java.util.TreeSet;
-import org.mesohub.proto.v1.DeliveryName;
-import org.mesohub.proto.v1.DeliveryDestination;
-import com.google.protobuf.Parser;
-import org.mesohub.grpc.wire.RequestCodec;
-import java.util.SortedMap;
-import java.util.function.Supplier;
-import org.mesohub.proto.v1.Delivery;
-import java.util.Optional;
-import org.mesohub.api.RangeCodec;
-import java.util.concurrent.ConcurrentHashMap;
-import io.micrometer.core.instrument.MeterRegistry;
-import org.mesohub.proto.v1.ListDeliveriesResponse;
-import org.mesohub.proto.v1.ListDeliveriesRequest;
-import java.util.concurrent.TimeUnit;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Function;
-import org.mesohub.proto.internal.v1.DeliverySetting;
-import org.mesohub.observation.notice.Notice;
-import org.mesohub.storage.scan.Selection;
-import org.mesohub.proto.v1.ListDeliveriesResponse.Status;
-import org.mesohub.observation.TimeRange;
 import com.google.protobuf.Message;
-import org.mesohub.api.settings.Settings;
+import com.google.protobuf.Parser;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.RangeCodec;
+import org.mesohub.api.config.AlertSettings;
+import org.mesohub.api.settings.StoredDeliveries;
+import org.mesohub.node.service.SettingsCalls;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.proto.internal.v1.DeliverySetting;
+import org.mesohub.proto.v1.Delivery;
+import org.mesohub.proto.v1.DeliveryDestination;
+import org.mesohub.proto.v1.DeliveryName;
+import org.mesohub.proto.v1.ListDeliveriesRequest;
+import org.mesohub.proto.v1.ListDeliveriesResponse;
+import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.storage.catalog.Registers;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.support.concurrent.Threads;
 
 /** Serves the calls of deliveries, and keeps a {@link DeliveryRun} for each. Thread-safe. */
 public final class Deliveries implements AutoCloseable {
@@ -55,24 +52,40 @@ public final class Deliveries implements AutoCloseable {
   public Deliveries(DeliveryParts parts, MeterRegistry registry) {
     this.parts = parts;
     this.stored = parts.settings().view(StoredDeliveries.KIND, all -> all);
-    this.metrics = new DeliveryMetrics(registry, parts, name -> Optional.ofNullable(runs.get(name)).map(DeliveryRun::waiting).orElse(0L));
+    this.metrics =
+        new DeliveryMetrics(
+            registry,
+            parts,
+            name -> Optional.ofNullable(runs.get(name)).map(DeliveryRun::waiting).orElse(0L));
   }
 
   public void addTo(SettingsCalls calls) {
     add(calls, "SetDelivery", Delivery.parser(), asked -> SettingsCalls.change(set(asked)));
-    add(calls, "RemoveDelivery", DeliveryName.parser(), one -> SettingsCalls.change(remove(one.getName())));
-    add(calls, "TestDelivery", DeliveryName.parser(), one -> SettingsCalls.change(test(one.getName())));
+    add(
+        calls,
+        "RemoveDelivery",
+        DeliveryName.parser(),
+        one -> SettingsCalls.change(remove(one.getName())));
+    add(
+        calls,
+        "TestDelivery",
+        DeliveryName.parser(),
+        one -> SettingsCalls.change(test(one.getName())));
     add(calls, "ListDeliveries", ListDeliveriesRequest.parser(), all -> list());
   }
 
-  /** A handler waits for reads that need the workers, and for recipients, so it has its own thread. */
-  private static <T> void add(SettingsCalls calls, String method, Parser<T> parser, Function<T, Message> handler) {
+  /**
+   * A handler waits for reads that need the workers, and for recipients, so it has its own thread.
+   */
+  private static <T> void add(
+      SettingsCalls calls, String method, Parser<T> parser, Function<T, Message> handler) {
     calls.addAsync(
         method,
         parser,
         (principal, request) ->
             CompletableFuture.supplyAsync(
-                () -> handler.apply(request), work -> Threads.daemon("mesohub-delivery-call", work).start()));
+                () -> handler.apply(request),
+                work -> Threads.daemon("mesohub-delivery-call", work).start()));
   }
 
   public void start() {
@@ -101,13 +114,16 @@ public final class Deliveries implements AutoCloseable {
   private List<Notice> set(Delivery asked) {
     String name = asked.getName();
     if (!name.matches("[A-Za-z0-9][A-Za-z0-9_-]{0,63}")) {
-      throw ApiException.invalid("the name of a delivery has 1 to 64 letters, digits, - or _; choose another");
+      throw ApiException.invalid(
+          "the name of a delivery has 1 to 64 letters, digits, - or _; choose another");
     }
     Registers registers = parts.catalogue().confirmed().registers();
     Map<String, DeliverySetting> all = StoredDeliveries.all(registers);
-    if ((all.size() >= STORED_MAX && !all.containsKey(name)) || asked.getSerializedSize() > BYTES_MAX) {
+    if ((all.size() >= STORED_MAX && !all.containsKey(name))
+        || asked.getSerializedSize() > BYTES_MAX) {
       throw ApiException.invalid(
-          "a cluster stores %d deliveries of up to %d bytes; remove one, or select by network or group".formatted(STORED_MAX, BYTES_MAX));
+          "a cluster stores %d deliveries of up to %d bytes; remove one, or select by network or group"
+              .formatted(STORED_MAX, BYTES_MAX));
     }
     Recipient recipient = Recipient.of(asked.getDestination());
     Feed feed = Feed.of(parts, asked);
@@ -124,35 +140,45 @@ public final class Deliveries implements AutoCloseable {
     }
     boolean continues = former != null && continues(former.getDelivery(), delivery);
     Position start = feed.start(from(delivery));
-    parts.settings().update(
-        StoredDeliveries.KIND,
-        name,
-        old -> {
-          DeliverySetting last = old == null ? former : old;
-          DeliverySetting.Builder next =
-              continues && last != null ? last.toBuilder() : start.storeIn(DeliverySetting.newBuilder());
-          return next.setDelivery(delivery).setSetUs(parts.now()).build();
-        });
+    parts
+        .settings()
+        .update(
+            StoredDeliveries.KIND,
+            name,
+            old -> {
+              DeliverySetting last = old == null ? former : old;
+              DeliverySetting.Builder next =
+                  continues && last != null
+                      ? last.toBuilder()
+                      : start.storeIn(DeliverySetting.newBuilder());
+              return next.setDelivery(delivery).setSetUs(parts.now()).build();
+            });
     parts.settings().update(StoredDeliveries.PAUSED, name, old -> null);
     follow();
-    lines.add(Notice.note("set the delivery %s to %s%s".formatted(name, recipient, continues ? "; it continues where it was" : "")));
+    lines.add(
+        Notice.note(
+            "set the delivery %s to %s%s"
+                .formatted(name, recipient, continues ? "; it continues where it was" : "")));
     return lines;
   }
 
   /** With its networks, and with the former start of its range if it has none. */
   private Delivery complete(Delivery asked, @Nullable DeliverySetting former) {
-    Selection selection = RequestCodec.selection(asked.getSelection());
+    Selection selection = DeliveryRun.selection(asked);
     if (selection.withRange(TimeRange.ALL).filteredBy(null, List.of()).equals(Selection.ALL)) {
-      throw ApiException.invalid("say what the recipient may have: give --network, --station or --group");
+      throw ApiException.invalid(
+          "say what the recipient may have: give --network, --station or --group");
     }
     Set<String> networks = OutsideReader.networksOf(parts, selection);
     if (networks.isEmpty()) {
-      throw ApiException.invalid("the delivery selects no station of this cluster; check the names, or give --network");
+      throw ApiException.invalid(
+          "the delivery selects no station of this cluster; check the names, or give --network");
     }
     Delivery.Builder complete = asked.toBuilder();
     complete.getSelectionBuilder().clearNetworks().addAllNetworks(new TreeSet<>(networks));
     if (former != null && from(asked).isEmpty()) {
-      RangeCodec.write(RangeCodec.read(former.getDelivery().getSelection()), complete.getSelectionBuilder());
+      RangeCodec.write(
+          RangeCodec.read(former.getDelivery().getSelection()), complete.getSelectionBuilder());
     }
     return complete.build();
   }
@@ -171,7 +197,9 @@ public final class Deliveries implements AutoCloseable {
   private void requireKnown(String name) {
     Set<String> names = StoredDeliveries.all(parts.catalogue().confirmed().registers()).keySet();
     if (!names.contains(name)) {
-      throw new ApiException(ApiException.Reason.NOT_FOUND, "no delivery '%s'; the deliveries are %s".formatted(name, names));
+      throw new ApiException(
+          ApiException.Reason.NOT_FOUND,
+          "no delivery '%s'; the deliveries are %s".formatted(name, names));
     }
   }
 
@@ -198,22 +226,26 @@ public final class Deliveries implements AutoCloseable {
     Set<String> active = StoredDeliveries.KIND.in(state.registers()).keySet();
     Map<String, DeliverySetting> stopped = StoredDeliveries.stopped(state.registers());
     var response = ListDeliveriesResponse.newBuilder();
-    StoredDeliveries.all(state.registers()).forEach((name, setting) -> {
-      DeliveryRun run = runs.get(name);
-      DeliveryRun.Backlog backlog =
-          run != null && run.runs(setting)
-              ? run.backlog()
-              : DeliveryRun.backlog(parts, setting.getDelivery(), Position.of(setting, state.commit()));
-      DeliverySetting cause = stopped.getOrDefault(name, setting);
-      response.addDeliveriesBuilder()
-          .setDelivery(withoutSecrets(setting.getDelivery()))
-          .setState(!active.contains(name) ? "paused" : stopped.containsKey(name) ? "failing" : "ok")
-          .setLastSuccessUs(setting.getLastSuccessUs())
-          .setBacklog(backlog.count())
-          .setBacklogIsLarger(backlog.isLarger())
-          .setFailure(cause.getFailure())
-          .setFailingSinceUs(cause.getFailingSinceUs());
-    });
+    StoredDeliveries.all(state.registers())
+        .forEach((name, setting) -> {
+          DeliveryRun run = runs.get(name);
+          DeliveryRun.Backlog backlog =
+              run != null && run.runs(setting)
+                  ? run.backlog()
+                  : DeliveryRun.backlog(
+                      parts, setting.getDelivery(), Position.of(setting, state.commit()));
+          DeliverySetting cause = stopped.getOrDefault(name, setting);
+          response
+              .addDeliveriesBuilder()
+              .setDelivery(withoutSecrets(setting.getDelivery()))
+              .setState(
+                  !active.contains(name) ? "paused" : stopped.containsKey(name) ? "failing" : "ok")
+              .setLastSuccessUs(setting.getLastSuccessUs())
+              .setBacklog(backlog.count())
+              .setBacklogIsLarger(backlog.isLarger())
+              .setFailure(cause.getFailure())
+              .setFailingSinceUs(cause.getFailingSinceUs());
+        });
     return response.build();
   }
 

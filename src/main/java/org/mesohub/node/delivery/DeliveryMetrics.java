@@ -1,18 +1,18 @@
 package org.mesohub.node.delivery;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import org.mesohub.storage.catalog.Registers;
-import java.util.function.ToDoubleFunction;
-import org.mesohub.api.settings.StoredDeliveries;
-import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.Set;
-import java.util.Map;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+import org.mesohub.api.settings.StoredDeliveries;
 import org.mesohub.proto.internal.v1.DeliverySetting;
+import org.mesohub.storage.catalog.Registers;
 
 /** The metrics of deliveries. They name no destination. Not thread-safe. */
 final class DeliveryMetrics {
@@ -29,11 +29,18 @@ final class DeliveryMetrics {
     this.parts = parts;
     this.active = parts.settings().view(StoredDeliveries.KIND, Map::keySet);
     this.paused = parts.settings().view(StoredDeliveries.PAUSED, Map::keySet);
-    gauges.put(MultiGauge.builder("mesohub.delivery.backlog").register(registry), waiting::applyAsLong);
-    gauges.put(MultiGauge.builder("mesohub.delivery.failing").register(registry),
+    gauges.put(
+        MultiGauge.builder("mesohub.delivery.backlog").register(registry), waiting::applyAsLong);
+    gauges.put(
+        MultiGauge.builder("mesohub.delivery.failing").register(registry),
         name -> StoredDeliveries.stopped(registers()).containsKey(name) ? 1 : 0);
-    gauges.put(MultiGauge.builder("mesohub.delivery.last.success.timestamp.seconds").register(registry),
-        name -> StoredDeliveries.all(registers()).getOrDefault(name, DeliverySetting.getDefaultInstance()).getLastSuccessUs() / 1e6);
+    gauges.put(
+        MultiGauge.builder("mesohub.delivery.last.success.timestamp.seconds").register(registry),
+        name ->
+            StoredDeliveries.all(registers())
+                    .getOrDefault(name, DeliverySetting.getDefaultInstance())
+                    .getLastSuccessUs()
+                / 1e6);
   }
 
   private Registers registers() {
@@ -48,7 +55,10 @@ final class DeliveryMetrics {
       names = now;
       gauges.forEach((gauge, value) ->
           gauge.register(
-              now.stream().<MultiGauge.Row<?>>map(name -> MultiGauge.Row.of(Tags.of("delivery", name), () -> value.applyAsDouble(name))).toList(),
+              now.stream()
+                  .<MultiGauge.Row<?>>map(name ->
+                      MultiGauge.Row.of(Tags.of("delivery", name), () -> value.applyAsDouble(name)))
+                  .toList(),
               true));
     }
   }

@@ -1,20 +1,20 @@
 package org.mesohub.node.delivery;
 
-import org.mesohub.api.FederationApi;
-import org.mesohub.api.access.NetworkDescriptions;
-import java.util.function.Supplier;
-import org.mesohub.cluster.raft.CatalogueLog;
-import org.mesohub.api.NodeApi;
-import java.util.function.LongSupplier;
-import org.mesohub.federation.LocalCommits;
-import org.mesohub.support.concurrent.Futures;
-import org.jspecify.annotations.Nullable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.nio.file.Path;
-import org.mesohub.weather.statistics.Workspace;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.FederationApi;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.access.NetworkDescriptions;
 import org.mesohub.api.settings.Settings;
+import org.mesohub.cluster.raft.CatalogueLog;
+import org.mesohub.federation.LocalCommits;
 import org.mesohub.query.alerts.Transport;
+import org.mesohub.support.concurrent.Futures;
+import org.mesohub.weather.statistics.Workspace;
 
 /**
  * What deliveries use of a node.
@@ -44,7 +44,8 @@ public record DeliveryParts(
 
   /** Makes a call on the context, blocks until it ends, and throws its failure. */
   <T extends @Nullable Object> T await(Supplier<Future<T>> call) {
-    return Future.<T>future(end -> context.runOnContext(started -> Futures.attempt(call).onComplete(end)))
+    return Future.<T>future(
+            end -> context.runOnContext(started -> Futures.attempt(call).onComplete(end)))
         .await();
   }
 }

@@ -1,37 +1,40 @@
 package org.mesohub.node.delivery;
 
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.function.UnaryOperator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.settings.StoredDeliveries;
-import java.util.function.Supplier;
-import java.util.concurrent.TimeUnit;
-import java.time.ZoneOffset;
-import org.mesohub.grpc.wire.RequestCodec;
-import java.time.format.DateTimeFormatter;
-import org.mesohub.query.local.ApiErrors;
-import org.mesohub.proto.v1.Delivery;
-import java.time.Instant;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Objects;
 import org.mesohub.federation.ReplicationLoop;
-import org.jspecify.annotations.Nullable;
-import java.util.Locale;
-import org.mesohub.proto.internal.v1.DeliverySetting;
-import org.mesohub.query.alerts.Transport.Result;
+import org.mesohub.grpc.QuestionCodec;
 import org.mesohub.observation.notice.Notice;
-import java.util.concurrent.locks.ReentrantLock;
+import org.mesohub.proto.internal.v1.DeliverySetting;
+import org.mesohub.proto.v1.Delivery;
+import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.query.alerts.Transport.Result;
+import org.mesohub.query.local.ApiErrors;
 import org.mesohub.storage.scan.Selection;
 
 /**
- * Runs one delivery while this node leads. Its position moves only after the recipient has accepted a
- * file, so a file may be sent twice, and none is skipped. Thread-safe.
+ * Runs one delivery while this node leads. Its position moves only after the recipient has accepted
+ * a file, so a file may be sent twice, and none is skipped. Thread-safe.
  */
 final class DeliveryRun implements AutoCloseable {
   static final int ROWS_MAX = 20_000;
 
-  /** A file that a recipient refuses may be too large for it, so the next is halved down to this. */
+  /**
+   * A file that a recipient refuses may be too large for it, so the next is halved down to this.
+   */
   private static final int ROWS_MIN = 100;
 
   /** A backlog is counted up to so many rows or reports. */
@@ -71,11 +74,13 @@ final class DeliveryRun implements AutoCloseable {
   /**
    * @param setting supplies the stored setting of that name
    */
-  DeliveryRun(DeliveryParts parts, DeliverySetting first, Supplier<@Nullable DeliverySetting> setting) {
+  DeliveryRun(
+      DeliveryParts parts, DeliverySetting first, Supplier<@Nullable DeliverySetting> setting) {
     this.parts = parts;
     this.first = first;
     this.setting = setting;
-    this.loop = new ReplicationLoop("delivery " + name(), "delivery-" + name(), this::poll, POLL_MS);
+    this.loop =
+        new ReplicationLoop("delivery " + name(), "delivery-" + name(), this::poll, POLL_MS);
   }
 
   void start() {
@@ -88,7 +93,9 @@ final class DeliveryRun implements AutoCloseable {
 
   /** Whether a setting is of the delivery that it runs, and not of a later one with that name. */
   boolean runs(@Nullable DeliverySetting other) {
-    return other != null && other.getSetUs() == first.getSetUs() && other.getDelivery().equals(first.getDelivery());
+    return other != null
+        && other.getSetUs() == first.getSetUs()
+        && other.getDelivery().equals(first.getDelivery());
   }
 
   private boolean isActive() {
@@ -124,7 +131,8 @@ final class DeliveryRun implements AutoCloseable {
     long slot = current.slot(parts.now());
     Position position = progress().position;
     boolean isInRound = position.begun() != null || !position.cursor().isBetweenRounds();
-    return isInRound || slot != (doneSlot == NO_SLOT ? current.slot(stored.getLastSuccessUs()) : doneSlot);
+    return isInRound
+        || slot != (doneSlot == NO_SLOT ? current.slot(stored.getLastSuccessUs()) : doneSlot);
   }
 
   private Feed feed() {
@@ -163,15 +171,25 @@ final class DeliveryRun implements AutoCloseable {
       doneSlot = slot;
     }
     waiting = 0;
-    if (file != null || !piece.after().equals(before.position) || !before.stored.getFailure().isEmpty()) {
+    if (file != null
+        || !piece.after().equals(before.position)
+        || !before.stored.getFailure().isEmpty()) {
       long success = file == null ? before.stored.getLastSuccessUs() : parts.now();
-      store(piece.after(), next -> next.setLastSuccessUs(success).clearFailure().clearFailingSinceUs());
+      store(
+          piece.after(),
+          next -> next.setLastSuccessUs(success).clearFailure().clearFailingSinceUs());
     }
     return new Sent(file, piece.more());
   }
 
+  /** Fails as INVALID. */
+  static Selection selection(Delivery delivery) {
+    var rows = QueryRequest.newBuilder().setSelection(delivery.getSelection());
+    return QuestionCodec.read(rows.build()).selection();
+  }
+
   static OutsideReader reader(DeliveryParts parts, Delivery delivery) {
-    return new OutsideReader(parts, RequestCodec.selection(delivery.getSelection()));
+    return new OutsideReader(parts, selection(delivery));
   }
 
   /** Has the time before the read, so that the order of names is that of the values. */
@@ -202,7 +220,10 @@ final class DeliveryRun implements AutoCloseable {
         String cause = line.substring(0, Math.min(line.length(), FAILURE_CHARS_MAX));
         store(
             progress().position,
-            next -> next.setFailingSinceUs(next.getFailure().isEmpty() ? parts.now() : next.getFailingSinceUs()).setFailure(cause));
+            next ->
+                next.setFailingSinceUs(
+                        next.getFailure().isEmpty() ? parts.now() : next.getFailingSinceUs())
+                    .setFailure(cause));
         waiting = backlog().count;
       }
       throw failure;
@@ -211,13 +232,18 @@ final class DeliveryRun implements AutoCloseable {
 
   private void store(Position position, UnaryOperator<DeliverySetting.Builder> change) {
     var written = new AtomicReference<@Nullable DeliverySetting>();
-    parts.settings().update(
-        StoredDeliveries.KIND,
-        name(),
-        old -> {
-          written.set(old != null && runs(old) ? change.apply(position.storeIn(old.toBuilder())).build() : null);
-          return written.get() == null ? old : written.get();
-        });
+    parts
+        .settings()
+        .update(
+            StoredDeliveries.KIND,
+            name(),
+            old -> {
+              written.set(
+                  old != null && runs(old)
+                      ? change.apply(position.storeIn(old.toBuilder())).build()
+                      : null);
+              return written.get() == null ? old : written.get();
+            });
     DeliverySetting stored = written.get();
     progress = stored == null ? null : new Progress(stored, position);
   }
@@ -258,12 +284,15 @@ final class DeliveryRun implements AutoCloseable {
           file = feed().sample(reader, fileName(), lines::add);
         }
         if (file == null) {
-          throw ApiException.invalid("delivery " + name() + " has no report to try; put rows of its stations first");
+          throw ApiException.invalid(
+              "delivery " + name() + " has no report to try; put rows of its stations first");
         }
         send(recipient, file, 2 * rowsMax);
         reason = "; nothing was waiting, so these are the latest data";
       }
-      lines.add(Notice.note("sent %s with %s to %s%s".formatted(file.name(), file.summary(), recipient, reason)));
+      lines.add(
+          Notice.note(
+              "sent %s with %s to %s%s".formatted(file.name(), file.summary(), recipient, reason)));
       return lines;
     } finally {
       pausedUntilNanos = System.nanoTime();

@@ -2,10 +2,10 @@ package org.mesohub.node.delivery;
 
 import java.util.OptionalLong;
 import java.util.function.Consumer;
-import org.mesohub.proto.v1.Delivery;
-import org.jspecify.annotations.Nullable;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.notice.Notice;
+import org.mesohub.proto.v1.Delivery;
 
 /** What a delivery sends, and when. Immutable; its reads block. */
 interface Feed {
@@ -18,7 +18,8 @@ interface Feed {
    * @param content makes the file under a name without an extension, while its reader is open; null
    *     if it turns out to be empty
    */
-  record Piece(int count, Position after, boolean more, Function<String, @Nullable Parcel> content) {
+  record Piece(
+      int count, Position after, boolean more, Function<String, @Nullable Parcel> content) {
     static Piece none(Position after) {
       return new Piece(0, after, false, name -> null);
     }

@@ -1,9 +1,9 @@
 package org.mesohub.node.delivery;
 
-import org.mesohub.format.FormulaGuard;
-import org.mesohub.http.wire.table.GenericWriter;
 import java.util.List;
 import org.mesohub.api.ApiException;
+import org.mesohub.format.FormulaGuard;
+import org.mesohub.http.wire.table.GenericWriter;
 import org.mesohub.http.wire.table.OutputFormat;
 
 /** The names and media types of delivered files. */
@@ -17,7 +17,8 @@ final class FileFormats {
         : offered.stream()
             .filter(one -> one.name().equals(name))
             .findFirst()
-            .orElseThrow(() -> ApiException.invalid("--format: '%s' is not one of %s".formatted(name, offered)));
+            .orElseThrow(() ->
+                ApiException.invalid("--format: '%s' is not one of %s".formatted(name, offered)));
   }
 
   /**

@@ -1,41 +1,40 @@
 package org.mesohub.node.delivery;
 
-import org.mesohub.query.question.Answerer;
-import java.util.Set;
-import org.mesohub.observation.QualifiedName;
-import org.mesohub.api.NetworkScope;
+import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.List;
-import org.mesohub.api.ApiException;
-import org.mesohub.query.context.Notices;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Caller;
+import org.mesohub.api.FederationApi;
+import org.mesohub.api.NetworkScope;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.PreparedRead;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.api.routing.AccessRules;
-import java.util.Optional;
-import org.mesohub.support.concurrent.Futures;
-import org.mesohub.query.question.Owners;
-import org.mesohub.api.FederationApi;
-import org.mesohub.query.question.ReportAnswer;
-import org.mesohub.query.context.ReadContext;
-import java.util.function.Predicate;
-import org.mesohub.api.PreparedRead;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Function;
-import org.mesohub.storage.scan.Selection;
-import org.mesohub.storage.scan.Query;
-import org.mesohub.api.NodeApi.StationInfo;
-import org.mesohub.query.question.Question;
 import org.mesohub.api.routing.Grant;
 import org.mesohub.api.routing.Ticket;
-import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.QualifiedName;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.query.context.Notices;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.query.question.Answerer;
+import org.mesohub.query.question.Owners;
+import org.mesohub.query.question.Question;
+import org.mesohub.query.question.ReportAnswer;
 import org.mesohub.storage.scan.AnswerBatch;
-import org.mesohub.api.Caller;
-import io.vertx.core.Future;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.support.concurrent.Futures;
 import org.mesohub.weather.report.Report;
 import org.mesohub.weather.report.ReportRequest;
-import java.time.Duration;
-import org.mesohub.observation.TimeRange;
 
 /**
  * Reads one snapshot of this cluster for a recipient, who gets what visitors would. Every read of a
@@ -59,30 +58,35 @@ final class OutsideReader implements AutoCloseable {
     this.parts = parts;
     this.selection = parts.node().calledBy(CALLER).canonical(asked);
     selection.networks().forEach(network -> requirePassable(parts.federation(), network));
-    this.context = context(parts, CALLER.within(NetworkScope.of(selection.networks())).asOutsider());
+    this.context =
+        context(parts, CALLER.within(NetworkScope.of(selection.networks())).asOutsider());
     this.release = context.hold();
   }
 
   private static ReadContext context(DeliveryParts parts, Caller caller) {
-    return ReadContext.of(parts.node(), parts.federation(), caller, Duration.ZERO, Notices.acceptingFailures());
+    return ReadContext.of(
+        parts.node(), parts.federation(), caller, Duration.ZERO, Notices.acceptingFailures());
   }
 
   /**
-   * The networks that a selection names, or else those in which it has stations now. A delivery keeps
-   * them, so that no later network reaches its recipient.
+   * The networks that a selection names, or else those in which it has stations now. A delivery
+   * keeps them, so that no later network reaches its recipient.
    */
   static Set<String> networksOf(DeliveryParts parts, Selection asked) {
     ReadContext inside = context(parts, CALLER);
     Set<String> named = inside.canonical(asked).namedNetworks();
     if (named.isEmpty()) {
-      return stations(parts, inside, asked).stream().map(one -> one.key().network()).collect(Collectors.toSet());
+      return stations(parts, inside, asked).stream()
+          .map(one -> one.key().network())
+          .collect(Collectors.toSet());
     }
     Set<String> stored = parts.await(inside::networks);
     for (String network : named) {
       requirePassable(parts.federation(), network);
       if (QualifiedName.isQualified(network) && !stored.contains(network)) {
         throw ApiException.invalid(
-            "this cluster has no copy of the network %s to deliver from; run 'mesohub peer copy' first".formatted(network));
+            "this cluster has no copy of the network %s to deliver from; run 'mesohub peer copy' first"
+                .formatted(network));
       }
     }
     return named;
@@ -123,9 +127,11 @@ final class OutsideReader implements AutoCloseable {
     return stations;
   }
 
-  private static List<StationInfo> stations(DeliveryParts parts, ReadContext context, Selection asked) {
+  private static List<StationInfo> stations(
+      DeliveryParts parts, ReadContext context, Selection asked) {
     Selection keys = asked.withRange(TimeRange.ALL).filteredBy(null, List.of());
-    return parts.await(() -> context.select(keys, 0).compose(found -> context.stations(found.selection())));
+    return parts.await(
+        () -> context.select(keys, 0).compose(found -> context.stations(found.selection())));
   }
 
   /**
@@ -159,19 +165,22 @@ final class OutsideReader implements AutoCloseable {
           answerer()
               .report(new Question.Report(request))
               .compose(answer -> answer.prepare().compose(read -> encode(answer, read, render))));
-    } catch (RuntimeException e) {
-      if (e instanceof ReportRequest.NoDataException || e.getCause() instanceof ReportRequest.NoDataException) {
+    } catch (ApiException e) {
+      if (e.reason() == ApiException.Reason.NOT_FOUND) {
         return null;
       }
       throw e;
     }
   }
 
-  private Future<byte[]> encode(ReportAnswer answer, PreparedRead read, Function<Report, byte[]> render) {
-    return Futures.attempt(() -> {
-          ReportAnswer.Result result = answer.open(parts.context().owner(), read, parts.workspaces());
-          return result.encode(render).andThen(done -> result.close());
-        })
+  private Future<byte[]> encode(
+      ReportAnswer answer, PreparedRead read, Function<Report, byte[]> render) {
+    return Futures.attempt(
+            () -> {
+              ReportAnswer.Result result =
+                  answer.open(parts.context().owner(), read, parts.workspaces());
+              return result.encode(render).andThen(done -> result.close());
+            })
         .andThen(done -> read.close());
   }
 

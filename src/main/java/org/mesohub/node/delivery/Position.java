@@ -1,18 +1,19 @@
 package org.mesohub.node.delivery;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.HashMap;
-import org.mesohub.api.routing.PassCursor;
-import org.mesohub.proto.internal.v1.DeliverySetting;
-import org.mesohub.observation.StationKey;
 import com.google.protobuf.ByteString;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.routing.PassCursor;
+import org.mesohub.observation.StationKey;
+import org.mesohub.proto.internal.v1.DeliverySetting;
 
 /**
- * How far a recipient has its rows or reports. Only {@code cursor} and {@code nextReport} are stored,
- * so a new leader repeats the files of an unfinished day or period. Immutable.
+ * How far a recipient has its rows or reports. Only {@code cursor} and {@code nextReport} are
+ * stored, so a new leader repeats the files of an unfinished day or period. Immutable.
  *
- * @param begun null unless some files of the cursor's next day, or of the next period, were accepted
+ * @param begun null unless some files of the cursor's next day, or of the next period, were
+ *     accepted
  */
 record Position(PassCursor cursor, String nextReport, @Nullable Begun begun) {
   /** A delivery keeps its cursor when its selection changes. */
@@ -30,7 +31,10 @@ record Position(PassCursor cursor, String nextReport, @Nullable Begun begun) {
   }
 
   static Position of(DeliverySetting stored, long lastCommit) {
-    return new Position(PassCursor.read(stored.getCursor().toByteArray(), ANY, lastCommit), stored.getNextReport(), null);
+    return new Position(
+        PassCursor.read(stored.getCursor().toByteArray(), ANY, lastCommit),
+        stored.getNextReport(),
+        null);
   }
 
   DeliverySetting.Builder storeIn(DeliverySetting.Builder setting) {

@@ -1,25 +1,25 @@
 package org.mesohub.node.delivery;
 
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.util.List;
-import org.mesohub.api.ApiException;
-import java.net.URI;
-import org.mesohub.support.disk.DurableFile;
-import java.util.regex.Matcher;
-import java.io.IOException;
-import java.util.TreeMap;
-import java.nio.ByteBuffer;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import org.mesohub.proto.v1.DeliveryDestination;
-import java.util.Map;
-import org.mesohub.api.config.AlertSettings;
-import org.mesohub.query.alerts.Transport.Result;
 import io.vertx.core.buffer.Buffer;
-import java.nio.file.Path;
 import io.vertx.ext.mail.MailAttachment;
 import io.vertx.ext.mail.MailMessage;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.config.AlertSettings;
+import org.mesohub.proto.v1.DeliveryDestination;
+import org.mesohub.query.alerts.Transport.Result;
+import org.mesohub.support.disk.DurableFile;
 
 /** Where the files of a delivery go. Its text has no secret. */
 interface Recipient {
@@ -57,7 +57,10 @@ interface Recipient {
     }
   }
 
-  /** A folder of the leader's machine. It is never created, as it may be a share that is not mounted. */
+  /**
+   * A folder of the leader's machine. It is never created, as it may be a share that is not
+   * mounted.
+   */
   record Folder(Path path) implements Recipient {
     static Folder of(String text) {
       require(

@@ -1,28 +1,31 @@
 package org.mesohub.node.delivery;
 
-import java.util.List;
-import org.mesohub.observation.CustomNames;
-import org.mesohub.api.ApiException;
-import org.mesohub.storage.scan.UnitChoice;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.mesohub.observation.VariableDictionary;
-import java.util.Optional;
+import org.mesohub.api.ApiException;
 import org.mesohub.http.wire.table.GenericWriter;
-import org.mesohub.observation.ColumnVector;
-import org.mesohub.observation.ObservationBatch;
-import java.util.ArrayList;
-import org.mesohub.storage.scan.VariableNames;
-import org.mesohub.observation.ValueKind;
-import org.mesohub.observation.Column;
-import org.mesohub.observation.Named;
 import org.mesohub.http.wire.table.TableColumn;
 import org.mesohub.http.wire.table.TableColumn.Source;
-import org.mesohub.storage.scan.Quality;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.CustomNames;
+import org.mesohub.observation.Named;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.storage.scan.Channels;
+import org.mesohub.storage.scan.Quality;
+import org.mesohub.storage.scan.UnitChoice;
+import org.mesohub.storage.scan.VariableNames;
 
-/** The columns that a recipient has asked for. Each has one unit, whatever the rows were stored in. Pure. */
+/**
+ * The columns that a recipient has asked for. Each has one unit, whatever the rows were stored in.
+ * Pure.
+ */
 record RecipientColumns(List<TableColumn> columns) {
   /**
    * The station and the time come first, unless they are named. Fails as INVALID.
@@ -34,7 +37,9 @@ record RecipientColumns(List<TableColumn> columns) {
     UnitChoice choice = UnitChoice.parse(units.isEmpty() ? "source" : units);
     List<TableColumn> named = texts.stream().map(text -> column(text, choice)).toList();
     var all = new ArrayList<>(GenericWriter.KEYS);
-    all.removeIf(key -> key.source() == Source.NETWORK || named.stream().anyMatch(one -> one.source() == key.source()));
+    all.removeIf(key ->
+        key.source() == Source.NETWORK
+            || named.stream().anyMatch(one -> one.source() == key.source()));
     all.addAll(named);
     if (all.stream().map(TableColumn::name).distinct().count() < all.size()) {
       throw ApiException.invalid("--column: two columns have one name; give each its own");
@@ -47,7 +52,8 @@ record RecipientColumns(List<TableColumn> columns) {
     String name = parts[0].strip();
     String source = parts[parts.length - 1].strip();
     if (name.isEmpty() || source.isEmpty()) {
-      throw ApiException.invalid("--column: '" + text + "' is not NAME=SOURCE, such as TAIR=temperature");
+      throw ApiException.invalid(
+          "--column: '" + text + "' is not NAME=SOURCE, such as TAIR=temperature");
     }
     return GenericWriter.KEYS.stream()
         .filter(key -> key.name().equals(source))
@@ -56,7 +62,9 @@ record RecipientColumns(List<TableColumn> columns) {
         .orElseGet(() -> new TableColumn(name, Source.VALUE, units.target(quantity(source)), ""));
   }
 
-  /** A heading of {@code get}, a variable that may end in an interval and a level, or an own column. */
+  /**
+   * A heading of {@code get}, a variable that may end in an interval and a level, or an own column.
+   */
   private static Column quantity(String source) {
     Column column =
         VariableDictionary.byLabel(source)
@@ -65,13 +73,18 @@ record RecipientColumns(List<TableColumn> columns) {
                 VariableNames.parse(source)
                     .flatMap(parts ->
                         known(parts.variable())
-                            .map(base -> parts.withVariable(base.variable()).withUnit(base.unit()).withKind(base.kind()))))
+                            .map(base ->
+                                parts
+                                    .withVariable(base.variable())
+                                    .withUnit(base.unit())
+                                    .withKind(base.kind()))))
             .orElseGet(() -> Column.decimal(CustomNames.of(source), 0, ""));
     return column.kind() == ValueKind.TEXT ? column : column.withKind(ValueKind.DECIMAL);
   }
 
   private static Optional<Column> known(String name) {
-    return VariableNames.find(VariableNames.common(name).stream().findFirst().orElse(name)).map(Named::column);
+    return VariableNames.find(VariableNames.common(name).stream().findFirst().orElse(name))
+        .map(Named::column);
   }
 
   boolean hasNetwork() {
@@ -80,7 +93,11 @@ record RecipientColumns(List<TableColumn> columns) {
 
   /** What a query must ask for. */
   List<String> variables() {
-    return quantities().stream().map(Column::variable).filter(id -> !id.equals(Quality.ADJUSTED.variable())).distinct().toList();
+    return quantities().stream()
+        .map(Column::variable)
+        .filter(id -> !id.equals(Quality.ADJUSTED.variable()))
+        .distinct()
+        .toList();
   }
 
   private List<Column> quantities() {
@@ -94,13 +111,18 @@ record RecipientColumns(List<TableColumn> columns) {
 
   private static TableColumn storedAs(TableColumn column, List<Column> header) {
     Column own = column.quantity();
-    if (own == null || !own.unit().isEmpty() || VariableDictionary.variable(own.variable()).isPresent()) {
+    if (own == null
+        || !own.unit().isEmpty()
+        || VariableDictionary.variable(own.variable()).isPresent()) {
       return column;
     }
     return header.stream()
         .filter(stored -> stored.variable().equals(own.variable()))
         .findFirst()
-        .map(stored -> stored.kind() == ValueKind.TEXT ? own.withKind(ValueKind.TEXT) : own.withUnit(stored.unit()))
+        .map(stored ->
+            stored.kind() == ValueKind.TEXT
+                ? own.withKind(ValueKind.TEXT)
+                : own.withUnit(stored.unit()))
         .map(quantity -> new TableColumn(column.name(), Source.VALUE, quantity, ""))
         .orElse(column);
   }

@@ -1,61 +1,62 @@
 package org.mesohub.node.delivery;
 
-import java.util.LinkedHashMap;
-import java.util.TreeMap;
-import org.mesohub.storage.catalog.CatalogueState;
-import org.mesohub.api.routing.PassCursor;
 import java.util.ArrayList;
-import java.util.Set;
-import java.util.OptionalLong;
-import java.util.List;
-import org.mesohub.storage.scan.CommittedRows;
-import org.mesohub.api.ApiException;
-import org.mesohub.grpc.QuestionCodec;
-import org.mesohub.proto.v1.QueryRequest;
-import java.util.HashSet;
-import java.util.stream.IntStream;
-import org.mesohub.proto.v1.Delivery;
-import org.mesohub.storage.scan.DisclosedVersions;
-import org.mesohub.observation.station.Renames;
-import org.mesohub.observation.TimeExpression;
-import java.util.LinkedHashSet;
 import java.util.Collections;
-import java.util.function.Consumer;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import org.mesohub.federation.LocalCommits;
-import org.mesohub.storage.scan.AnswerBatch;
-import org.mesohub.observation.ObservationBatch;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
-import org.mesohub.storage.scan.Selection;
-import org.mesohub.storage.scan.Query;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.StationInfo;
-import org.mesohub.query.question.Question;
-import org.mesohub.observation.notice.Notice;
+import org.mesohub.api.routing.PassCursor;
+import org.mesohub.federation.LocalCommits;
+import org.mesohub.grpc.QuestionCodec;
 import org.mesohub.observation.Column;
-import org.mesohub.storage.segment.Tombstone;
-import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Day;
-import org.mesohub.proto.v1.Quality;
-import org.mesohub.storage.catalog.DayEntry;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeExpression;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.station.Renames;
+import org.mesohub.proto.v1.Delivery;
+import org.mesohub.proto.v1.Quality;
+import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.query.question.Question;
+import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.CommittedRows;
+import org.mesohub.storage.scan.DisclosedVersions;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.segment.Tombstone;
 
 /**
- * The reviewed rows that are new or corrected. A round covers the commits since the last one, day by
- * day, as in replication. Those commits say only which rows to send: the values are read as they are
- * now.
+ * The reviewed rows that are new or corrected. A round covers the commits since the last one, day
+ * by day, as in replication. Those commits say only which rows to send: the values are read as they
+ * are now.
  */
-record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, RowLayout layout) implements Feed {
+record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, RowLayout layout)
+    implements Feed {
   /** With 10 bytes a cell, a file stays below the usual limits of mail. */
   private static final int CELLS_MAX = 500_000;
 
   static RowFeed of(DeliveryParts parts, Delivery delivery) {
     long seconds =
-        TimeExpression.seconds(delivery.getEvery().replaceFirst("^(hour|day|week)$", "1$1")).orElse(0);
+        TimeExpression.seconds(delivery.getEvery().replaceFirst("^(hour|day|week)$", "1$1"))
+            .orElse(0);
     if (seconds < 1) {
       throw ApiException.invalid(
-          "--every: '%s' is not a duration of a second or more, such as 5min, 1h or 1d".formatted(delivery.getEvery()));
+          "--every: '%s' is not a duration of a second or more, such as 5min, 1h or 1d"
+              .formatted(delivery.getEvery()));
     }
     RowLayout layout = RowLayout.of(delivery);
     var request =
@@ -66,7 +67,8 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
             .setUnits(delivery.getUnits())
             .setDerive(delivery.getDerive())
             .setQuality(Quality.QUALITY_REMOVE);
-    return new RowFeed(parts, QuestionCodec.read(request.build()), TimeUnit.SECONDS.toMicros(seconds), layout);
+    return new RowFeed(
+        parts, QuestionCodec.read(request.build()), TimeUnit.SECONDS.toMicros(seconds), layout);
   }
 
   @Override
@@ -118,29 +120,46 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
         rows.count,
         after,
         more,
-        name -> rows.count == 0 ? null : layout.write(name, List.copyOf(rows.columns), rows.batches, reader.stations(), warning -> {}));
+        name ->
+            rows.count == 0
+                ? null
+                : layout.write(
+                    name,
+                    List.copyOf(rows.columns),
+                    rows.batches,
+                    reader.stations(),
+                    warning -> {}));
   }
 
   /** The days of a round that are still to be read, ascending. */
-  private static List<Day> days(CatalogueState state, Selection selection, PassCursor cursor, List<ChangedRows.Edited> edits) {
+  private static List<Day> days(
+      CatalogueState state,
+      Selection selection,
+      PassCursor cursor,
+      List<ChangedRows.Edited> edits) {
     var days = new ArrayList<Day>();
-    state.days().forEach((day, entry) -> {
-      Predicate<TimeRange> touches = range -> !range.intersect(day.range()).isEmpty();
-      if (day.epochDay() >= cursor.nextDay()
-          && (entry.version() > cursor.commit() || edits.stream().anyMatch(one -> touches.test(one.range())))
-          && touches.test(selection.range())
-          && !Collections.disjoint(entry.networks(), selection.networks())) {
-        days.add(day);
-      }
-    });
+    state
+        .days()
+        .forEach((day, entry) -> {
+          Predicate<TimeRange> touches = range -> !range.intersect(day.range()).isEmpty();
+          if (day.epochDay() >= cursor.nextDay()
+              && (entry.version() > cursor.commit()
+                  || edits.stream().anyMatch(one -> touches.test(one.range())))
+              && touches.test(selection.range())
+              && !Collections.disjoint(entry.networks(), selection.networks())) {
+            days.add(day);
+          }
+        });
     return days;
   }
 
-  private ChangedRows changes(Day day, Selection selection, PassCursor cursor, List<ChangedRows.Edited> edits) {
+  private ChangedRows changes(
+      Day day, Selection selection, PassCursor cursor, List<ChangedRows.Edited> edits) {
     long after = cursor.commit();
     try (LocalCommits.Kept kept = parts.commits().keep()) {
       CatalogueState state = kept.state();
-      List<Tombstone> deletions = state.tombstones().stream().filter(one -> one.commit() > after).toList();
+      List<Tombstone> deletions =
+          state.tombstones().stream().filter(one -> one.commit() > after).toList();
       var changes = new ChangedRows(day, edits, deletions);
       if (state.dayVersion(day) <= after) {
         return changes;
@@ -150,8 +169,11 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
         changes.addAll();
         return changes;
       }
-      var span = new CommittedRows.Span(after, cursor.round(), selection.networks()::contains, "(self)", "(recipient)");
-      try (var versions = new CommittedRows(parts.commits().engine(), state, day, span, DisclosedVersions.WHOLE)) {
+      var span =
+          new CommittedRows.Span(
+              after, cursor.round(), selection.networks()::contains, "(self)", "(recipient)");
+      try (var versions =
+          new CommittedRows(parts.commits().engine(), state, day, span, DisclosedVersions.WHOLE)) {
         for (AnswerBatch batch = versions.next(); batch != null; batch = versions.next()) {
           changes.add(batch.rows());
         }
@@ -160,8 +182,16 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
     }
   }
 
-  /** Adds the unsent rows of a day until the piece is full, and returns how far each station then is. */
-  private Map<StationKey, Long> read(OutsideReader reader, CatalogueState state, ChangedRows changes, Position position, Gathered rows) {
+  /**
+   * Adds the unsent rows of a day until the piece is full, and returns how far each station then
+   * is.
+   */
+  private Map<StationKey, Long> read(
+      OutsideReader reader,
+      CatalogueState state,
+      ChangedRows changes,
+      Position position,
+      Gathered rows) {
     Selection selection = reader.selection();
     Renames renames = state.edits().ledger().renames();
     var wanted = new LinkedHashMap<StationKey, List<TimeRange>>();
@@ -178,14 +208,25 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
     }
     Selection changed =
         selection
-            .withRange(wanted.values().stream().flatMap(List::stream).reduce(TimeRange::span).orElseThrow())
-            .withStations(wanted.keySet().stream().map(key -> new StationSelector(key.network(), key.station())).toList());
+            .withRange(
+                wanted.values().stream()
+                    .flatMap(List::stream)
+                    .reduce(TimeRange::span)
+                    .orElseThrow())
+            .withStations(
+                wanted.keySet().stream()
+                    .map(key -> new StationSelector(key.network(), key.station()))
+                    .toList());
     int before = rows.batches.size();
-    List<Column> columns = reader.read(question.selecting(changed), batch -> rows.add(batch, wanted));
+    List<Column> columns =
+        reader.read(question.selecting(changed), batch -> rows.add(batch, wanted));
     if (rows.batches.size() > before) {
       rows.columns.addAll(columns);
-      rows.batches.subList(before, rows.batches.size())
-          .forEach(batch -> IntStream.range(0, batch.rows()).forEach(row -> sentUntil.put(batch.stationAt(row), Long.MAX_VALUE)));
+      rows.batches
+          .subList(before, rows.batches.size())
+          .forEach(batch ->
+              IntStream.range(0, batch.rows())
+                  .forEach(row -> sentUntil.put(batch.stationAt(row), Long.MAX_VALUE)));
       ObservationBatch last = rows.batches.getLast();
       sentUntil.put(last.stationAt(last.rows() - 1), last.timeMicros()[last.rows() - 1] + 1);
     }
@@ -197,7 +238,9 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
     Query query = question.query().selecting(reader.selection());
     var batches = new ArrayList<ObservationBatch>();
     List<Column> columns =
-        reader.read(new Question.Latest(query, question.derive(), parts.now()), batch -> batches.add(batch.rows()));
+        reader.read(
+            new Question.Latest(query, question.derive(), parts.now()),
+            batch -> batches.add(batch.rows()));
     return layout.write(name, columns, batches, reader.stations(), warnings);
   }
 
@@ -225,7 +268,8 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
       int before = count;
       for (int row = 0; row < rows.rows() && (count == before || !isFull()); row++) {
         long time = rows.timeMicros()[row];
-        if (wanted.getOrDefault(rows.stationAt(row), List.of()).stream().anyMatch(range -> range.contains(time))) {
+        if (wanted.getOrDefault(rows.stationAt(row), List.of()).stream()
+            .anyMatch(range -> range.contains(time))) {
           picks.add(row);
           count++;
         }

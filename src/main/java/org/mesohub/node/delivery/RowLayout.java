@@ -1,39 +1,38 @@
 package org.mesohub.node.delivery;
 
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.HashMap;
 import java.util.ArrayList;
-import org.mesohub.format.ByteBuilder;
-import org.mesohub.observation.ObservationBatch;
+import java.util.HashMap;
 import java.util.List;
-import org.mesohub.format.RowStyle;
-import org.mesohub.api.ApiException;
-import java.util.stream.Stream;
-import org.mesohub.http.wire.table.GenericWriter;
-import java.util.stream.Collectors;
 import java.util.Locale;
-import org.mesohub.proto.v1.Delivery;
-import java.util.Optional;
-import org.mesohub.storage.scan.StationTimeline;
-import org.mesohub.format.FormulaGuard;
-import org.mesohub.observation.TimeExpression;
-import java.util.function.Consumer;
-import org.mesohub.http.wire.table.ObservationWriter;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.StationInfo;
-import org.mesohub.observation.notice.Notice;
-import org.mesohub.observation.Column;
-import org.mesohub.observation.StationKey;
+import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.FormulaGuard;
+import org.mesohub.format.RowStyle;
+import org.mesohub.http.wire.table.GenericWriter;
+import org.mesohub.http.wire.table.Headings;
+import org.mesohub.http.wire.table.ObservationWriter;
 import org.mesohub.http.wire.table.OutputFormat;
 import org.mesohub.http.wire.table.OutputFormat.Trait;
-import org.mesohub.http.wire.table.TableColumn;
-import org.mesohub.http.wire.table.Headings;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeExpression;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.station.RecordHistory;
-import org.mesohub.format.FormatException;
-import org.mesohub.format.BatchWriter;
+import org.mesohub.proto.v1.Delivery;
+import org.mesohub.storage.scan.StationTimeline;
 
 /**
  * Writes rows as a recipient wants them. Pure.
@@ -41,27 +40,35 @@ import org.mesohub.format.BatchWriter;
  * @param columns null for those of {@code get}
  * @param scheme of the identifiers that replace the stations' ids; empty for none
  */
-record RowLayout(OutputFormat format, ZoneId zone, @Nullable RecipientColumns columns, String scheme) {
+record RowLayout(
+    OutputFormat format, ZoneId zone, @Nullable RecipientColumns columns, String scheme) {
   private static final int NAMED_MAX = 5;
 
   /** Fails as INVALID. */
   static RowLayout of(Delivery delivery) {
-    List<OutputFormat> formats = Stream.of(OutputFormat.values()).filter(one -> one != OutputFormat.table).toList();
+    List<OutputFormat> formats =
+        Stream.of(OutputFormat.values()).filter(one -> one != OutputFormat.table).toList();
     OutputFormat format = FileFormats.choose(delivery.getFormat(), OutputFormat.csv, formats);
     ZoneId zone =
         TimeExpression.zone(delivery.getZone().isEmpty() ? "Z" : delivery.getZone())
             .orElseThrow(() ->
-                ApiException.invalid("--zone: '%s' is not one zone, such as America/Denver or -07:00".formatted(delivery.getZone())))
+                ApiException.invalid(
+                    "--zone: '%s' is not one zone, such as America/Denver or -07:00"
+                        .formatted(delivery.getZone())))
             .normalized();
     boolean hasColumns = delivery.getColumnsCount() > 0;
-    if (format.has(Trait.FIXED) && (hasColumns || !delivery.getUnits().isEmpty() || !zone.equals(ZoneOffset.UTC))) {
+    if (format.has(Trait.FIXED)
+        && (hasColumns || !delivery.getUnits().isEmpty() || !zone.equals(ZoneOffset.UTC))) {
       throw ApiException.invalid(
-          "--format " + format + " has fixed columns, units and UTC times; remove --column, --units and --zone, or use csv");
+          "--format "
+              + format
+              + " has fixed columns, units and UTC times; remove --column, --units and --zone, or use csv");
     }
     if (hasColumns && delivery.getVariablesCount() > 0) {
       throw ApiException.invalid("--column chooses the variables; remove --var");
     }
-    RecipientColumns columns = hasColumns ? RecipientColumns.of(delivery.getColumnsList(), delivery.getUnits()) : null;
+    RecipientColumns columns =
+        hasColumns ? RecipientColumns.of(delivery.getColumnsList(), delivery.getUnits()) : null;
     return new RowLayout(format, zone, columns, delivery.getStationIds().toLowerCase(Locale.ROOT));
   }
 
@@ -77,15 +84,30 @@ record RowLayout(OutputFormat format, ZoneId zone, @Nullable RecipientColumns co
    * @param header the columns of all batches
    * @param stations all that the delivery selects
    */
-  Parcel write(String name, List<Column> header, List<ObservationBatch> batches, List<StationInfo> stations, Consumer<Notice> warnings) {
+  Parcel write(
+      String name,
+      List<Column> header,
+      List<ObservationBatch> batches,
+      List<StationInfo> stations,
+      Consumer<Notice> warnings) {
     Map<StationKey, StationKey> ids = ids(stations, warnings);
     var style = new RowStyle(Headings.usualIn(format)::of, zone).withoutMissing();
     RecipientColumns own = columns == null ? null : columns.storedAs(header);
+    // The JSON of a table has arrays for its rows, where that of get has objects.
+    boolean isJoined = own != null && format == OutputFormat.json;
     ObservationWriter writer =
         own == null
             ? ObservationWriter.of(format, header, FormulaGuard.ON, style, records(stations, ids))
-            : new ObservationWriter(format, style, new GenericWriter(format, FormulaGuard.ON, style, own.columns()));
-    List<ObservationBatch> shaped = own == null ? batches : batches.stream().map(own::apply).toList();
+            : new ObservationWriter(
+                format,
+                style,
+                new GenericWriter(
+                    isJoined ? OutputFormat.ndjson : format,
+                    FormulaGuard.ON,
+                    style,
+                    own.columns()));
+    List<ObservationBatch> shaped =
+        own == null ? batches : batches.stream().map(own::apply).toList();
     var out = new ByteBuilder(1 << 16);
     try {
       writer.head(out);
@@ -96,15 +118,27 @@ record RowLayout(OutputFormat format, ZoneId zone, @Nullable RecipientColumns co
     }
     writer.notes().forEach(note -> warnings.accept(Notice.warning(note)));
     if (own != null && !batches.isEmpty()) {
-      own.emptyIn(shaped).forEach(empty ->
-          warnings.accept(Notice.warning(
-              "the column %s has no value in the latest rows; check its variable, and that 'mesohub access show' does not withhold it".formatted(empty))));
+      own.emptyIn(shaped)
+          .forEach(empty ->
+              warnings.accept(
+                  Notice.warning(
+                      "the column %s has no value in the latest rows; check its variable, and that 'mesohub access show' does not withhold it"
+                          .formatted(empty))));
     }
     int rows = batches.stream().mapToInt(ObservationBatch::rows).sum();
-    return FileFormats.parcel(name, format, out.toBytes(), rows + (rows == 1 ? " row" : " rows"));
+    byte[] content =
+        isJoined
+            ? out.toString()
+                .lines()
+                .collect(Collectors.joining(",\n", "[\n", "\n]\n"))
+                .getBytes(StandardCharsets.UTF_8)
+            : out.toBytes();
+    return FileFormats.parcel(name, format, content, rows + (rows == 1 ? " row" : " rows"));
   }
 
-  /** The key of each station in the file. Fails if a reader of the file could not tell two apart. */
+  /**
+   * The key of each station in the file. Fails if a reader of the file could not tell two apart.
+   */
   private Map<StationKey, StationKey> ids(List<StationInfo> stations, Consumer<Notice> warnings) {
     boolean hasNetwork = columns == null || columns.hasNetwork();
     var ids = new HashMap<StationKey, StationKey>();
@@ -124,29 +158,43 @@ record RowLayout(OutputFormat format, ZoneId zone, @Nullable RecipientColumns co
       StationKey other = holders.put(new StationKey(hasNetwork ? key.network() : "", id), key);
       if (other != null) {
         throw ApiException.invalid(
-            "the stations %s and %s would both be sent as %s; give them distinct identifiers for --station-ids".formatted(other, key, id));
+            "the stations %s and %s would both be sent as %s; give them distinct identifiers for --station-ids"
+                .formatted(other, key, id));
       }
     }
     if (!lacking.isEmpty()) {
-      warnings.accept(Notice.warning(
-          "stations without an identifier %s keep their own ids: %s%s; set it with 'mesohub station set --id %1$s=ID'"
-              .formatted(scheme, lacking.stream().limit(NAMED_MAX).map(String::valueOf).collect(Collectors.joining(", ")),
-                  lacking.size() > NAMED_MAX ? " and " + (lacking.size() - NAMED_MAX) + " more" : "")));
+      warnings.accept(
+          Notice.warning(
+              "stations without an identifier %s keep their own ids: %s%s; set it with 'mesohub station set --id %1$s=ID'"
+                  .formatted(
+                      scheme,
+                      lacking.stream()
+                          .limit(NAMED_MAX)
+                          .map(String::valueOf)
+                          .collect(Collectors.joining(", ")),
+                      lacking.size() > NAMED_MAX
+                          ? " and " + (lacking.size() - NAMED_MAX) + " more"
+                          : "")));
     }
     return ids;
   }
 
   private static ObservationBatch renamed(ObservationBatch rows, Map<StationKey, StationKey> ids) {
-    List<StationKey> stations = rows.stations().stream().map(key -> ids.getOrDefault(key, key)).toList();
-    return new ObservationBatch(rows.rows(), stations, rows.station(), rows.timeMicros(), rows.columns());
+    List<StationKey> stations =
+        rows.stations().stream().map(key -> ids.getOrDefault(key, key)).toList();
+    return new ObservationBatch(
+        rows.rows(), stations, rows.station(), rows.timeMicros(), rows.columns());
   }
 
-  private static Function<StationKey, RecordHistory> records(List<StationInfo> stations, Map<StationKey, StationKey> ids) {
+  private static Function<StationKey, RecordHistory> records(
+      List<StationInfo> stations, Map<StationKey, StationKey> ids) {
     var byId = new HashMap<StationKey, StationInfo>();
     stations.forEach(one -> byId.put(ids.getOrDefault(one.key(), one.key()), one));
     return key -> {
       StationInfo one = byId.get(key);
-      return one == null ? RecordHistory.NONE : StationTimeline.of(one.history(), one.description(), one.places()).history();
+      return one == null
+          ? RecordHistory.NONE
+          : StationTimeline.of(one.history(), one.description(), one.places()).history();
     };
   }
 }

@@ -1,18 +1,5 @@
 package org.mesohub.node.delivery;
 
-import java.util.List;
-import java.net.UnknownHostException;
-import org.mesohub.api.ApiException;
-import java.net.URI;
-import java.util.Objects;
-import org.mesohub.support.hash.Sha256;
-import java.io.IOException;
-import java.io.ByteArrayInputStream;
-import java.util.Base64;
-import org.mesohub.proto.v1.DeliveryDestination;
-import java.util.ArrayList;
-import org.mesohub.api.config.AlertSettings;
-import org.jspecify.annotations.Nullable;
 import com.jcraft.jsch.ChannelSftp;
 import com.jcraft.jsch.HostKey;
 import com.jcraft.jsch.HostKeyRepository;
@@ -24,8 +11,21 @@ import com.jcraft.jsch.KeyPair;
 import com.jcraft.jsch.Session;
 import com.jcraft.jsch.SftpException;
 import com.jcraft.jsch.UserInfo;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.config.AlertSettings;
+import org.mesohub.proto.v1.DeliveryDestination;
 import org.mesohub.query.alerts.Transport.Result;
+import org.mesohub.support.hash.Sha256;
 
 /** A folder on an SFTP server, which gets no credentials unless it has the pinned key. */
 record SftpRecipient(URI url, String hostKey, String privateKey) implements Recipient {
@@ -55,7 +55,8 @@ record SftpRecipient(URI url, String hostKey, String privateKey) implements Reci
     }
     var recipient = new SftpRecipient(url, to.getHostKey(), to.getPrivateKey());
     if (to.getPrivateKey().isEmpty() == (recipient.password() == null)) {
-      throw ApiException.invalid("--key: sftp needs either a private key or USER:PASSWORD@ in the URL");
+      throw ApiException.invalid(
+          "--key: sftp needs either a private key or USER:PASSWORD@ in the URL");
     }
     if (!to.getPrivateKey().isEmpty() && !recipient.hasUsableKey()) {
       throw ApiException.invalid(
@@ -66,7 +67,8 @@ record SftpRecipient(URI url, String hostKey, String privateKey) implements Reci
 
   private boolean hasUsableKey() {
     try {
-      return !KeyPair.load(new JSch(), privateKey.getBytes(StandardCharsets.UTF_8), null).isEncrypted();
+      return !KeyPair.load(new JSch(), privateKey.getBytes(StandardCharsets.UTF_8), null)
+          .isEncrypted();
     } catch (JSchException e) {
       return false;
     }
@@ -99,7 +101,10 @@ record SftpRecipient(URI url, String hostKey, String privateKey) implements Reci
     } catch (JSchException e) {
       String text = String.valueOf(e.getMessage());
       return text.startsWith("Auth ")
-          ? new Result("the server refuses the login of " + user() + "; check the key or password", false, LOGIN_PAUSE_S)
+          ? new Result(
+              "the server refuses the login of " + user() + "; check the key or password",
+              false,
+              LOGIN_PAUSE_S)
           : Result.of(
               switch (e.getCause()) {
                 case UnknownHostException _ -> "the host name is unknown";
@@ -131,7 +136,8 @@ record SftpRecipient(URI url, String hostKey, String privateKey) implements Reci
   private Session session(Pin pin) throws JSchException {
     var client = new JSch();
     client.setHostKeyRepository(pin);
-    Session session = client.getSession(user(), url.getHost(), url.getPort() < 0 ? PORT : url.getPort());
+    Session session =
+        client.getSession(user(), url.getHost(), url.getPort() < 0 ? PORT : url.getPort());
     session.setConfig("StrictHostKeyChecking", "yes");
     session.setDaemonThread(true);
     session.setServerAliveInterval(TIMEOUT_MS);
@@ -152,13 +158,28 @@ record SftpRecipient(URI url, String hostKey, String privateKey) implements Reci
       sftp.cd(folder);
     }
     String unfinished = "." + file.name() + UNFINISHED;
-    sftp.put(new ByteArrayInputStream(file.content()), unfinished);
-    sftp.rename(unfinished, file.name());
+    try {
+      sftp.put(new ByteArrayInputStream(file.content()), unfinished);
+      sftp.rename(unfinished, file.name());
+    } catch (SftpException failure) {
+      // Each attempt has another name, so their remains would fill the server's disk.
+      try {
+        sftp.rm(unfinished);
+      } catch (SftpException alsoFailed) {
+        failure.addSuppressed(alsoFailed);
+      }
+      throw failure;
+    }
   }
 
   @Override
   public String toString() {
-    return "sftp://" + user() + "@" + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()) + url.getPath();
+    return "sftp://"
+        + user()
+        + "@"
+        + url.getHost()
+        + (url.getPort() < 0 ? "" : ":" + url.getPort())
+        + url.getPath();
   }
 
   /**

@@ -1,6 +1,5 @@
 package org.mesohub.query.alerts;
 
-import org.mesohub.api.settings.StoredDeliveries;
 import static java.util.concurrent.TimeUnit.MINUTES;
 
 import io.vertx.core.Context;
@@ -23,6 +22,7 @@ import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.config.AlertSettings;
 import org.mesohub.api.config.AlertSettings.Rule;
+import org.mesohub.api.settings.StoredDeliveries;
 import org.mesohub.api.settings.StoredSite;
 import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.QualifiedName;

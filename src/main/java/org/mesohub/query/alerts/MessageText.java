@@ -1,6 +1,5 @@
 package org.mesohub.query.alerts;
 
-import org.mesohub.api.config.AlertSettings;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MICROSECONDS;
 
@@ -19,6 +18,7 @@ import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.mesohub.api.config.AlertSettings;
 import org.mesohub.api.config.AlertSettings.Rule;
 import org.mesohub.api.config.Units;
 import org.mesohub.observation.QualifiedName;
@@ -55,8 +55,7 @@ record MessageText(String cluster, String site) {
     return switch (message.getCount()) {
       case 0 -> start;
       case 1 -> start + ": " + label(message.getStations(0));
-      default ->
-          start + ": " + message.getCount() + " " + plural(message);
+      default -> start + ": " + message.getCount() + " " + plural(message);
     };
   }
 

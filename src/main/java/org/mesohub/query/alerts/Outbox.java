@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.query.alerts.Transport.Result;
 import org.mesohub.api.config.AlertSettings.Rule;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.AlertMessage;
 import org.mesohub.proto.internal.v1.AlertStation;
+import org.mesohub.query.alerts.Transport.Result;
 
 /**
  * Schedules deliveries: one at a time and in order for each destination, with exponential back-off.
@@ -140,6 +140,10 @@ final class Outbox {
         : new StationKey(one.getNetwork(), one.getStation());
   }
 
+  private static boolean isServerError(Result result) {
+    return result.failure().startsWith("HTTP status 5");
+  }
+
   /** Notes the end of an attempt. */
   void finish(AlertMessage message, Destination to, Result result, long elapsed) {
     String failure = result.failure();
@@ -150,7 +154,7 @@ final class Outbox {
     if (repeat || result.refused()) {
       pauses.put(List.of(to, message.getId()), elapsed + (repeat ? REPEAT_PAUSE : REFUSED_PAUSE));
     }
-    if (result.isServerError()) {
+    if (isServerError(result)) {
       pauses.put(new Failed(to, message.getId()), elapsed + PASSING_PAUSE);
     }
     if (passing.contains(to)) {
@@ -163,7 +167,7 @@ final class Outbox {
     if (!failure.isEmpty() && (repeat || !result.refused())) {
       long length = before == null ? BACK_OFF_MIN : Math.min(BACK_OFF_MAX, 2 * before.length());
       backOffs.put(to, new BackOff(length, elapsed + length, failure));
-      if (result.isServerError() && length == BACK_OFF_MAX) {
+      if (isServerError(result) && length == BACK_OFF_MAX) {
         passing.add(to);
       }
     }

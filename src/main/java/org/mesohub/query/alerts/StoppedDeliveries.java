@@ -1,13 +1,13 @@
 package org.mesohub.query.alerts;
 
-import java.util.concurrent.TimeUnit;
 import java.time.Duration;
-import java.util.TreeMap;
-import org.mesohub.observation.StationKey;
 import java.util.ArrayList;
 import java.util.Map;
-import org.mesohub.proto.internal.v1.AlertStation;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.mesohub.api.config.AlertSettings.Rule;
+import org.mesohub.observation.StationKey;
+import org.mesohub.proto.internal.v1.AlertStation;
 import org.mesohub.proto.internal.v1.DeliverySetting;
 
 /** The alerts of the rule {@code undelivered}. Pure; times are microseconds. */
@@ -26,7 +26,11 @@ final class StoppedDeliveries {
    * @param stopped as {@code StoredDeliveries.stopped} returns them
    */
   static AlertLedger step(
-      String cluster, Rule rule, AlertLedger ledger, Map<String, DeliverySetting> stopped, long now) {
+      String cluster,
+      Rule rule,
+      AlertLedger ledger,
+      Map<String, DeliverySetting> stopped,
+      long now) {
     var firing = new TreeMap<>(ledger.firing());
     var changed = new ArrayList<AlertStation>();
     for (StationKey key : ledger.firing().keySet()) {
@@ -53,7 +57,8 @@ final class StoppedDeliveries {
       return ledger;
     }
     var message = RuleMachine.message(rule, fires ? RuleMachine.FIRING : RuleMachine.RESOLVED, now);
-    return new AlertLedger(rule.when(), ledger.sequence(), firing, ledger.outbox(), ledger.progress())
+    return new AlertLedger(
+            rule.when(), ledger.sequence(), firing, ledger.outbox(), ledger.progress())
         .adding(cluster, message, changed);
   }
 }

@@ -33,22 +33,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.config.AlertSettings;
 import org.mesohub.api.config.AlertSettings.MailServer;
-import org.mesohub.api.config.AlertSettings.Webhook;
-import org.mesohub.proto.internal.v1.AlertMessage;
-import org.mesohub.query.alerts.Outbox.Attempt;
 import org.mesohub.support.concurrent.Futures;
 import org.mesohub.support.net.FetchException;
 import org.mesohub.support.net.Proxies;
 import org.mesohub.support.net.WebAddress;
 
 /**
- * Sends the messages of alerts and the files of deliveries by HTTP and SMTP, each on a connection of its own. Its futures never
- * fail. Call it on a context.
+ * Sends the messages of alerts and the files of deliveries by HTTP and SMTP, each on a connection
+ * of its own. Its futures never fail. Call it on a context.
  */
 public record Transport(Vertx vertx, @Nullable MailServer server, Proxies proxies) {
   private static final int TIMEOUT_S = 20;
@@ -75,10 +71,6 @@ public record Transport(Vertx vertx, @Nullable MailServer server, Proxies proxie
     public static Result of(String failure) {
       return new Result(failure, false, 0);
     }
-
-    boolean isServerError() {
-      return failure.startsWith("HTTP status 5");
-    }
   }
 
   /**
@@ -86,13 +78,15 @@ public record Transport(Vertx vertx, @Nullable MailServer server, Proxies proxie
    *
    * @param secrets what a failure must not quote, besides the URL
    */
-  public Future<Result> post(URI url, Map<String, String> headers, List<String> secrets, Buffer body) {
+  public Future<Result> post(
+      URI url, Map<String, String> headers, List<String> secrets, Buffer body) {
     long timeout = timeoutSeconds(body.length());
     return Futures.attempt(() -> post(url, headers, secrets, body, timeout))
         .otherwise(failure -> describe(failure, null, timeout));
   }
 
-  private Future<Result> post(URI url, Map<String, String> headers, List<String> secrets, Buffer body, long timeout) {
+  private Future<Result> post(
+      URI url, Map<String, String> headers, List<String> secrets, Buffer body, long timeout) {
     var options =
         new RequestOptions()
             .setMethod(HttpMethod.POST)
@@ -162,7 +156,9 @@ public record Transport(Vertx vertx, @Nullable MailServer server, Proxies proxie
 
   /** Any word of a URL may be its secret, and an error page may quote it in another encoding. */
   private static String withoutSecrets(String response, URI url, List<String> secrets) {
-    return Stream.concat(secrets.stream(), Stream.of(url.getUserInfo(), url.getPath(), url.getQuery(), credentials(url)))
+    return Stream.concat(
+            secrets.stream(),
+            Stream.of(url.getUserInfo(), url.getPath(), url.getQuery(), credentials(url)))
         .filter(Objects::nonNull)
         .flatMap(part -> Stream.of(part.split("[^\\p{L}\\d]+")))
         .filter(word -> word.length() > 2)
@@ -208,7 +204,8 @@ public record Transport(Vertx vertx, @Nullable MailServer server, Proxies proxie
         .recover(failure -> Future.succeededFuture(to -> describe(failure, server, timeout)));
   }
 
-  private Future<Function<String, Result>> mail(String id, MailMessage mail, MailServer server, long timeout) {
+  private Future<Function<String, Result>> mail(
+      String id, MailMessage mail, MailServer server, long timeout) {
     String domain = server.from().substring(server.from().indexOf('@') + 1);
     var config =
         new MailConfig()
@@ -235,8 +232,8 @@ public record Transport(Vertx vertx, @Nullable MailServer server, Proxies proxie
       config.setTrustOptions(new PemTrustOptions().addCertPath(server.authority().toString()));
     }
     mail.setFrom(server.from())
-.addHeader("Message-ID", "<" + id + "@" + domain + ">")
-            .addHeader("Auto-Submitted", "auto-generated");
+        .addHeader("Message-ID", "<" + id + "@" + domain + ">")
+        .addHeader("Auto-Submitted", "auto-generated");
     MailClient client = MailClient.create(vertx, config);
     return client
         .sendMail(mail)

@@ -74,7 +74,7 @@ class AlertReaderTest {
           """
           name: b, webhook: 'http://h', when: air_temprature < 0     | nearest known names are air_temperature
           name: b, webhook: 'http://h', when: temp < 0 m/s           | cannot be converted
-          name: b, webhook: 'http://h', when: silnet                 | or silent or suspect
+          name: b, webhook: 'http://h', when: silnet                 | or silent, suspect or undelivered
           name: b, webhook: 'http://h'                               | when: absent
           name: a, webhook: 'http://h', when: silent                 | 'a' is used twice
           name: b, when: silent                                      | has no destination

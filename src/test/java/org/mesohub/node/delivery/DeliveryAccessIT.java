@@ -1,27 +1,26 @@
 package org.mesohub.node.delivery;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.io.BufferedReader;
-import java.nio.file.Files;
-import org.mesohub.node.federation.Organisations;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mesohub.node.NodeFixture.eventually;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Random;
-import org.mesohub.node.access.Client;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.mesohub.node.NodeFixture.eventually;
 import static org.mesohub.node.delivery.ReceivedOracle.files;
 import static org.mesohub.node.delivery.ReceivedOracle.rows;
+
+import java.io.BufferedReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.node.access.Client;
+import org.mesohub.node.federation.Organisations;
 
 /** Who may deliver what, deliveries after a restore, and mail. */
 @Tag("long")
 class DeliveryAccessIT {
-  private static final String HEAD = "network,station,time,air_temperature[Cel],indoor_temperature[Cel]";
+  private static final String HEAD =
+      "network,station,time,air_temperature[Cel],indoor_temperature[Cel]";
   private static final String PYTHON = "/usr/bin/python3";
 
   /** Prints its port, then the recipients and the attachment of each mail. */
@@ -62,19 +61,33 @@ class DeliveryAccessIT {
       all.put("hub", HEAD, row("staff", 1));
       all.partners("hub", "", "lab", "--share soil --allow copy,indoor");
       String set = "deliver set on --every 1s --from 2024 --to file:" + out + " -n ";
-      assertThat(all.refused("hub", set + "staff")).contains("a sharing policy keeps the network staff");
-      eventually("the refusal", () -> assertThat(all.refused("hub", set + "soil@lab")).contains("does not allow passing them on"));
+      assertThat(all.refused("hub", set + "staff"))
+          .contains("a sharing policy keeps the network staff");
+      eventually(
+          "the refusal",
+          () ->
+              assertThat(all.refused("hub", set + "soil@lab"))
+                  .contains("does not allow passing them on"));
 
       all.run("lab", "peer share hub soil --allow copy,indoor,forward");
-      eventually("the grant", () -> assertThat(all.refused("hub", set + "soil@lab")).contains("has no copy"));
+      eventually(
+          "the grant",
+          () -> assertThat(all.refused("hub", set + "soil@lab")).contains("has no copy"));
       all.run("hub", "peer copy lab soil");
       eventually("the copy", () -> all.run("hub", set + "soil@lab"));
-      eventually("the first row", () -> assertThat(received()).contains("soil@lab,A,2024-06-01T01:00:00Z,1"));
+      eventually(
+          "the first row",
+          () -> assertThat(received()).contains("soil@lab,A,2024-06-01T01:00:00Z,1"));
 
       all.run("lab", "peer share hub soil --allow copy,indoor");
-      eventually("the stop", () -> assertThat(all.run("hub", "deliver list")).contains("on,failing", "does not allow"));
+      eventually(
+          "the stop",
+          () ->
+              assertThat(all.run("hub", "deliver list")).contains("on,failing", "does not allow"));
       all.put("lab", HEAD, row("soil", 2));
-      eventually("the copied row", () -> assertThat(all.run("hub", "get --scope local -n soil@lab")).contains("T02:00"));
+      eventually(
+          "the copied row",
+          () -> assertThat(all.run("hub", "get --scope local -n soil@lab")).contains("T02:00"));
       assertThat(all.refused("hub", "deliver on --test")).contains("does not allow");
       assertThat(received()).doesNotContain("T02:00");
 
@@ -86,7 +99,8 @@ class DeliveryAccessIT {
 
   @Test
   void a_restored_cluster_waits_and_then_skips_nothing() throws Exception {
-    try (var all = new Organisations(folder); var receiver = new Receiver()) {
+    try (var all = new Organisations(folder);
+        var receiver = new Receiver()) {
       all.start("farm");
       all.put("farm", HEAD, row("farm", 0));
       Path away = out.resolve("away");
@@ -94,7 +108,9 @@ class DeliveryAccessIT {
       String web = "deliver set web -n farm --every 1s --to " + receiver.url();
       all.run("farm", web);
       all.put("farm", HEAD, row("farm", 1));
-      eventually("the first file", () -> assertThat(all.run("farm", "deliver list")).containsPattern("web,ok,2"));
+      eventually(
+          "the first file",
+          () -> assertThat(all.run("farm", "deliver list")).containsPattern("web,ok,2"));
       receiver.isDown = true;
       all.put("farm", HEAD, row("farm", 2));
       Path backup = folder.resolve("backup");
@@ -114,30 +130,46 @@ class DeliveryAccessIT {
       all.run("farm", "access resume");
       var expected = rows(List.of(all.run("farm", "get -f csv -v temp --from 2024-06-01T01:00")));
       eventually("the files", () -> assertThat(rows(files(away).values())).isEqualTo(expected));
-      eventually("the failure", () -> assertThat(all.run("farm", "deliver list")).contains("has no destination"));
+      eventually(
+          "the failure",
+          () -> assertThat(all.run("farm", "deliver list")).contains("has no destination"));
       assertThat(all.run("farm", web)).contains("continues where it was");
       eventually("the rest", () -> assertThat(rows(receiver.files.values())).isEqualTo(expected));
     }
   }
 
   @Test
-  void only_an_administrator_sets_lists_or_tries_a_delivery_and_mail_has_the_file() throws Exception {
+  void only_an_administrator_sets_lists_or_tries_a_delivery_and_mail_has_the_file()
+      throws Exception {
     assumeTrue(
-        Files.isExecutable(Path.of(PYTHON)) && new ProcessBuilder(PYTHON, "-c", "import aiosmtpd").start().waitFor() == 0,
+        Files.isExecutable(Path.of(PYTHON))
+            && new ProcessBuilder(PYTHON, "-c", "import aiosmtpd").start().waitFor() == 0,
         "no aiosmtpd: install python3-aiosmtpd");
-    Process smtp = new ProcessBuilder(PYTHON, "-c", SMTP).redirectError(folder.resolve("smtp.log").toFile()).start();
+    Process smtp =
+        new ProcessBuilder(PYTHON, "-c", SMTP)
+            .redirectError(folder.resolve("smtp.log").toFile())
+            .start();
     try (var all = new Organisations(folder)) {
       BufferedReader mails = smtp.inputReader();
-      int port = all.start("farm", "mail: {host: 127.0.0.1, port: %s, from: wx@example.org, tls: none}".formatted(mails.readLine())).port();
+      int port =
+          all.start(
+                  "farm",
+                  "mail: {host: 127.0.0.1, port: %s, from: wx@example.org, tls: none}"
+                      .formatted(mails.readLine()))
+              .port();
       all.put("farm", HEAD, row("farm", 7));
-      var admin = new Client(port, all.run("farm", "token create root --rights admin,read").strip());
-      var curator = new Client(port, admin.ok("token create ann --rights read,put,curate,delete").strip());
+      var admin =
+          new Client(port, all.run("farm", "token create root --rights admin,read").strip());
+      var curator =
+          new Client(port, admin.ok("token create ann --rights read,put,curate,delete").strip());
       String set = "deliver set mail -n farm --every=1d --from=2024 --to=mailto:grower@example.org";
       admin.ok(set);
       assertThat(mails.readLine())
           .startsWith("['grower@example.org'] mail_2")
-          .endsWith(".csv b'network,station,time,air_temperature[Cel]\\nfarm,A,2024-06-01T07:00:00Z,7\\n'");
-      for (String command : List.of(set, "deliver list", "deliver mail --test", "deliver remove mail")) {
+          .endsWith(
+              ".csv b'network,station,time,air_temperature[Cel]\\nfarm,A,2024-06-01T07:00:00Z,7\\n'");
+      for (String command :
+          List.of(set, "deliver list", "deliver mail --test", "deliver remove mail")) {
         assertThat(curator.refused(command, "")).contains("admin");
       }
     } finally {

@@ -1,32 +1,32 @@
 package org.mesohub.node.delivery;
 
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
-import java.util.ArrayList;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.regex.Pattern;
-import java.nio.file.Files;
-import java.util.regex.Matcher;
-import org.mesohub.node.NodeFixture;
-import java.time.LocalDate;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mesohub.node.NodeFixture.eventually;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import static org.mesohub.node.delivery.ReceivedOracle.files;
+import static org.mesohub.node.delivery.ReceivedOracle.rows;
+
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
-import org.mesohub.node.access.Client;
-import static org.mesohub.node.delivery.ReceivedOracle.files;
-import static org.mesohub.node.delivery.ReceivedOracle.rows;
-import org.mesohub.node.alerts.Hook;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.node.NodeFixture;
+import org.mesohub.node.access.Client;
+import org.mesohub.node.alerts.Hook;
 
 /** Deliveries of one node, from the commands to the recipients' files. Times are in UTC. */
 class DeliveryIT {
@@ -43,7 +43,7 @@ class DeliveryIT {
   static void start() {
     node = new NodeFixture(data);
     cli = new Client(node.port(), "");
-    put("fixed", row("A", 0, 10), row("B", 0, 20));
+    put("fixed", row("AAA", 0, 10), row("B", 0, 20));
   }
 
   @AfterAll
@@ -56,7 +56,9 @@ class DeliveryIT {
   }
 
   private static String put(String network, String... rows) {
-    return cli.said("put - --source=%s --network=%s".formatted(UUID.randomUUID(), network), COLUMNS + String.join("", rows));
+    return cli.said(
+        "put - --source=%s --network=%s".formatted(UUID.randomUUID(), network),
+        COLUMNS + String.join("", rows));
   }
 
   private String set(String name, String options) {
@@ -64,7 +66,11 @@ class DeliveryIT {
   }
 
   private static String listed(String name) {
-    return cli.ok("deliver list -f csv").lines().filter(line -> line.startsWith(name + ",")).findFirst().orElseThrow();
+    return cli.ok("deliver list -f csv")
+        .lines()
+        .filter(line -> line.startsWith(name + ","))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static String found(String pattern, String text) {
@@ -95,9 +101,12 @@ class DeliveryIT {
     assertThat(take("only")).isEmpty();
 
     put("only", row("A", 0, 1), row("A", 2, 2), row("A", 9, 3), row("B", 1, 2));
-    assertThat(take("only")).containsExactly("only,A,2024-06-01T02:00:00Z,2", "only,A,2024-06-01T09:00:00Z,3");
+    assertThat(take("only"))
+        .containsExactly("only,A,2024-06-01T02:00:00Z,2", "only,A,2024-06-01T09:00:00Z,3");
 
-    String flag = cli.ok("flag -s only/A -v temp --from=2024-06-01T05:00 --to=2024-06-01T06:00 --as=bad --reason=ice");
+    String flag =
+        cli.ok(
+            "flag -s only/A -v temp --from=2024-06-01T05:00 --to=2024-06-01T06:00 --as=bad --reason=ice");
     assertThat(take("only")).containsExactly("only,A,2024-06-01T05:00:00Z,");
     cli.ok("flag --withdraw=" + found("--withdraw (\\S+)", flag));
     assertThat(take("only")).containsExactly("only,A,2024-06-01T05:00:00Z,1");
@@ -107,7 +116,8 @@ class DeliveryIT {
     put("named", row("C", 30, 4));
     assertThat(take("only")).containsExactly("named,C,2024-06-02T06:00:00Z,4");
 
-    assertThat(cli.ok("deliver only --test")).contains("with 1 row to file:", "nothing was waiting");
+    assertThat(cli.ok("deliver only --test"))
+        .contains("with 1 row to file:", "nothing was waiting");
     assertThat(take("only")).containsExactly("named,C,2024-06-02T06:00:00Z,4");
     cli.ok("deliver remove only");
     assertThat(cli.refused("deliver only --test", "")).contains("no delivery 'only'");
@@ -119,8 +129,14 @@ class DeliveryIT {
   void the_files_together_equal_get_after_any_changes(int seed) {
     var random = new Random(seed);
     String name = "any" + seed;
-    put(name, IntStream.range(0, 3).mapToObj(n -> row("S" + n, 0, 0) + row("S" + n, 95, 0)).toArray(String[]::new));
-    cli.ok("deliver set %s -n %1$s --every=52w --from=2024-06-01T12:00 --to=file:%s".formatted(name, out));
+    put(
+        name,
+        IntStream.range(0, 3)
+            .mapToObj(n -> row("S" + n, 0, 0) + row("S" + n, 95, 0))
+            .toArray(String[]::new));
+    cli.ok(
+        "deliver set %s -n %1$s --every=52w --from=2024-06-01T12:00 --to=file:%s"
+            .formatted(name, out));
     var undoable = new ArrayList<String>();
     for (int step = 0; step < 40; step++) {
       change(name, random, undoable);
@@ -142,43 +158,84 @@ class DeliveryIT {
     String station = "S" + random.nextInt(3);
     Instant from = START.plus(Duration.ofHours(random.nextInt(96)));
     String of = "-s %s/%s -v temp --reason=test ".formatted(network, station);
-    String period = of + "--from=%s --to=%s".formatted(from, from.plus(Duration.ofHours(1 + random.nextInt(30))));
+    String period =
+        of
+            + "--from=%s --to=%s"
+                .formatted(from, from.plus(Duration.ofHours(1 + random.nextInt(30))));
     String day = from.toString().substring(0, 10);
     String done =
         switch (random.nextInt(9)) {
           case 0 -> cli.ok("flag --as=bad " + period);
-          case 1 -> cli.ok("flag --as=bad " + of + "--zone=-07:00 --from=" + day + " --to=" + LocalDate.parse(day).plusDays(1));
+          case 1 ->
+              cli.ok(
+                  "flag --as=bad "
+                      + of
+                      + "--zone=-07:00 --from="
+                      + day
+                      + " --to="
+                      + LocalDate.parse(day).plusDays(1));
           case 2 -> cli.ok("adjust --offset=1Cel " + period);
           case 3 -> cli.ok("compact").substring(0, 0);
-          case 4, 5 -> undoable.isEmpty() ? "" : cli.ok("revert --yes --commit=" + undoable.removeLast()).substring(0, 0);
+          case 4, 5 ->
+              undoable.isEmpty()
+                  ? ""
+                  : cli.ok("revert --yes --commit=" + undoable.removeLast()).substring(0, 0);
           default ->
-              put(network, random.ints(0, 96).distinct().limit(1 + random.nextInt(40))
-                  .mapToObj(hour -> row(station, hour, random.nextInt(30))).toArray(String[]::new));
+              put(
+                  network,
+                  random
+                      .ints(0, 96)
+                      .distinct()
+                      .limit(1 + random.nextInt(40))
+                      .mapToObj(hour -> row(station, hour, random.nextInt(30)))
+                      .toArray(String[]::new));
         };
-    Pattern.compile("commit (\\d+)").matcher(done).results().limit(1).forEach(commit -> undoable.add(commit.group(1)));
+    Pattern.compile("commit (\\d+)")
+        .matcher(done)
+        .results()
+        .limit(1)
+        .forEach(commit -> undoable.add(commit.group(1)));
   }
 
   @Test
-  void a_backlog_outlasts_an_outage_in_pieces_that_fit_and_shows_without_secrets() throws Exception {
-    try (var receiver = new Receiver(); var hook = new Hook()) {
+  void a_backlog_outlasts_an_outage_in_pieces_that_fit_and_shows_without_secrets()
+      throws Exception {
+    try (var receiver = new Receiver();
+        var hook = new Hook()) {
       receiver.isDown = true;
       receiver.bytesMax = 500_000;
       cli.ok("alerts feeds --set=undelivered --for=1s --webhook=" + hook.url());
       cli.ok("deliver set big -n big --every=1s --header=X-Key:SECRETKEY --to=" + receiver.url());
-      put("big", IntStream.range(0, 45_000)
-          .mapToObj(n -> "S%d,%s,%d,50\n".formatted(n % 3, START.plusSeconds(n / 3 * 8L), n % 30)).toArray(String[]::new));
+      put(
+          "big",
+          IntStream.range(0, 45_000)
+              .mapToObj(
+                  n -> "S%d,%s,%d,50\n".formatted(n % 3, START.plusSeconds(n / 3 * 8L), n % 30))
+              .toArray(String[]::new));
 
       assertThat(hook.next(() -> {}).getString("text"))
-          .contains("feeds firing: delivery big", "HTTP status 503").doesNotContain("SECRET");
-      assertThat(listed("big")).contains("big,failing,,45000,1s,http://127.0.0.1:", "HTTP status 503").doesNotContain("SECRET");
-      assertThat(cli.refused("deliver big --test", "")).contains("HTTP status 503").doesNotContain("SECRET");
-      eventually("the metrics", () -> assertThat(node.page("/metrics"))
-          .contains("mesohub_delivery_failing{delivery=\"big\"} 1.0", "mesohub_delivery_backlog{delivery=\"big\"} 45000.0"));
+          .contains("feeds firing: delivery big", "HTTP status 503")
+          .doesNotContain("SECRET");
+      assertThat(listed("big"))
+          .contains("big,failing,,45000,1s,http://127.0.0.1:", "HTTP status 503")
+          .doesNotContain("SECRET");
+      assertThat(cli.refused("deliver big --test", ""))
+          .contains("HTTP status 503")
+          .doesNotContain("SECRET");
+      eventually(
+          "the metrics",
+          () ->
+              assertThat(node.page("/metrics"))
+                  .contains(
+                      "mesohub_delivery_failing{delivery=\"big\"} 1.0",
+                      "mesohub_delivery_backlog{delivery=\"big\"} 45000.0"));
 
       receiver.isDown = false;
       awaitSent("big");
-      assertThat(rows(receiver.files.values())).isEqualTo(rows(List.of(cli.ok("get -f csv -n big"))));
-      assertThat(receiver.files.values().stream().mapToLong(file -> file.lines().count() - 1).sum()).isEqualTo(45_000);
+      assertThat(rows(receiver.files.values()))
+          .isEqualTo(rows(List.of(cli.ok("get -f csv -n big"))));
+      assertThat(receiver.files.values().stream().mapToLong(file -> file.lines().count() - 1).sum())
+          .isEqualTo(45_000);
       assertThat(hook.next(() -> {}).getString("text")).contains("feeds resolved: delivery big");
       cli.ok("deliver remove big");
       cli.ok("alerts feeds --remove");
@@ -187,50 +244,70 @@ class DeliveryIT {
 
   @Test
   void a_recipient_gets_its_own_columns_units_and_ids_and_nothing_private() throws Exception {
-    String wide = "station,time,air_temperature[Cel],indoor_temperature[Cel],pond[m],gate[m],precipitation[mm]/3600s\n";
+    String wide =
+        "station,time,air_temperature[Cel],indoor_temperature[Cel],pond[m],gate[m],lwe_thickness_of_precipitation_amount[mm]/3600s\n";
     cli.ok("put - --network=own", wide + "A,2024-06-01T00:00Z,10,21.5,7.25,1234,25.4\n");
     cli.ok("put - --network=own", "station,time,air_temperature[degF]\nB,2024-06-03T00:00Z,41\n");
     cli.ok("station set own/A --id=nws=AAAU1");
     cli.ok("access show own pond");
 
-    assertThat(set("own", "-n own --from=2024 --station-ids=nws --units=us --zone=-07:00 --column=ID=station,AT=time,T=temp,RAIN=rain_1h,LEVEL=pond,IN=indoor_temperature"))
-        .contains("without an identifier nws keep their own ids: own/B", "the column IN has no value");
+    assertThat(
+            set(
+                "own",
+                "-n own --from=2024 --station-ids=nws --units=us --zone=-07:00 --column=ID=station,AT=time,T=temp,RAIN=rain_1h,LEVEL=pond,RH=humidity"))
+        .contains(
+            "without an identifier nws keep their own ids: own/B", "the column RH has no value");
     awaitSent("own");
-    assertThat(files(out).values()).containsExactly(
-        """
-        ID,AT,T,RAIN,LEVEL,IN
-        AAAU1,2024-05-31T17:00:00-07:00,50.00,1.000,7.25,
-        B,2024-06-02T17:00:00-07:00,41,,,
-        """);
+    assertThat(files(out).values())
+        .containsExactly(
+            """
+            ID,AT,T,RAIN,LEVEL,RH
+            AAAU1,2024-05-31T17:00:00-07:00,50.0,1.0,7.25,
+            B,2024-06-02T17:00:00-07:00,41.0,,,
+            """);
+    take("own");
+    assertThat(set("own", "-s own/B -f json --column=T=temp --test"))
+        .contains("continues where it was");
+    assertThat(files(out).values())
+        .containsExactly(
+            "[\n{\"station\":\"B\", \"time\":\"2024-06-03T00:00:00Z\", \"T\":5.0}\n]\n");
     take("own");
     assertThat(set("own", "-n own --from=2023")).doesNotContain("continues");
     assertThat(String.join("\n", take("own"))).contains("7.25").doesNotContain("21.5", "1234");
-    assertThat(cli.refused("deliver set own -n own --every=1h --column=G=gate --to=file:" + out, "")).contains("gate");
+    assertThat(
+            cli.refused("deliver set own -n own --every=1h --column=G=gate --to=file:" + out, ""))
+        .contains("gate");
 
     cli.ok("station set own/B --id=nws=AAAU1");
-    assertThat(cli.refused("deliver set own -n own --every=1h --station-ids=nws --to=file:" + out, ""))
+    assertThat(
+            cli.refused("deliver set own -n own --every=1h --station-ids=nws --to=file:" + out, ""))
         .contains("own/A and own/B would both be sent as AAAU1");
     cli.ok("deliver remove own");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"csv", "tsv", "json", "ndjson", "html", "parquet", "arrow", "wis2box"})
+  @ValueSource(
+      strings = {"csv", "tsv", "json", "ndjson", "html", "parquet", "arrow", "wis2box", "shef"})
   void a_format_is_that_of_get(String format, @TempDir Path other) throws Exception {
-    cli.ok("station set fixed/A --wigos=0-20000-0-10001 --lat=50 --lon=8 --elevation=100");
-    set(format, "-s fixed/A --from=2024 -f " + format);
+    cli.ok("station set fixed/AAA --wigos=0-20000-0-10001 --lat=50 --lon=8 --elevation=100");
+    set(format, "-s fixed/AAA --from=2024 -f " + format);
     awaitSent(format);
     cli.ok("deliver remove " + format);
-    cli.ok("get -s fixed/A -f %s -o %s".formatted(format, other.resolve("get")));
+    cli.ok("get -s fixed/AAA -f %s -o %s".formatted(format, other.resolve("get")));
     assertThat(files(out).values()).containsExactly(files(other).get("get"));
   }
 
   @Test
-  void each_month_with_values_gets_one_report_for_each_station() throws Exception {
+  void each_month_of_a_stations_record_gets_one_report() throws Exception {
     put("months", row("A", 12, 10), row("A", 24 * 70, 20), row("B", 24 * 70, 30));
-    cli.ok("deliver set months -n months --report --every=month --from=2024-05 -f json --to=file:" + out);
+    cli.ok(
+        "deliver set months -n months --report --every=month --from=2024-05 -f json --to=file:"
+            + out);
     awaitSent("months");
-    assertThat(files(out).keySet().stream().map(name -> name.replaceFirst("^months_\\d{8}T\\d{9}Z_", "")))
-        .containsExactly("A_2024-06.json", "A_2024-08.json", "B_2024-08.json");
+    assertThat(
+            files(out).keySet().stream()
+                .map(name -> name.replaceFirst("^months_\\d{8}T\\d{9}Z_", "")))
+        .containsExactly("A_2024-06.json", "A_2024-07.json", "A_2024-08.json", "B_2024-08.json");
     assertThat(files(out).lastEntry().getValue()).contains("August 2024");
     cli.ok("deliver remove months");
   }
@@ -255,14 +332,17 @@ class DeliveryIT {
           -n fixed --every=1h --to=file:/tmp --report                 | month or year
           """)
   void a_mistake_is_refused_with_its_cause(String options, String cause) {
-    assertThat(cli.refused("deliver set wrong " + options, "")).contains(cause).doesNotContain("SECRET");
+    assertThat(cli.refused("deliver set wrong " + options, ""))
+        .contains(cause)
+        .doesNotContain("SECRET");
     assertThat(cli.ok("deliver list")).doesNotContain("wrong");
   }
 
   @Test
   void the_data_folder_and_a_missing_one_get_no_file() {
     for (Path folder : List.of(data, out.resolve("unmounted"))) {
-      assertThat(cli.refused("deliver set where -n fixed --every=1d --test --to=file:" + folder, ""))
+      assertThat(
+              cli.refused("deliver set where -n fixed --every=1d --test --to=file:" + folder, ""))
           .containsAnyOf("is in the node's data folder", "has no folder");
     }
     assertThat(out).isEmptyDirectory();

@@ -1,16 +1,16 @@
 package org.mesohub.node.delivery;
 
-import java.nio.charset.StandardCharsets;
-import java.util.SortedMap;
 import java.io.IOException;
-import java.util.HashMap;
-import java.nio.file.Files;
-import java.util.TreeMap;
 import java.io.UncheckedIOException;
-import java.util.Collection;
-import java.util.Map;
-import java.util.List;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What a recipient knows once it has loaded its CSV files in the order of their names. */
@@ -22,7 +22,9 @@ final class ReceivedOracle {
     var files = new TreeMap<String, String>();
     try (Stream<Path> all = Files.list(folder)) {
       for (Path file : all.filter(one -> !one.getFileName().toString().startsWith(".")).toList()) {
-        files.put(file.getFileName().toString(), new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+        files.put(
+            file.getFileName().toString(),
+            new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1,12 +1,12 @@
 package org.mesohub.node.delivery;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
-import java.io.IOException;
 import java.util.concurrent.ConcurrentSkipListMap;
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpExchange;
 
 /** An HTTP server on loopback that keeps the files which it accepts. */
 final class Receiver implements AutoCloseable {
@@ -29,7 +29,9 @@ final class Receiver implements AutoCloseable {
       byte[] body = exchange.getRequestBody().readAllBytes();
       if (isDown || body.length > bytesMax) {
         // As some error pages do, it quotes the request.
-        byte[] page = (exchange.getRequestURI() + " " + exchange.getRequestHeaders().get("X-Key")).getBytes(StandardCharsets.UTF_8);
+        byte[] page =
+            (exchange.getRequestURI() + " " + exchange.getRequestHeaders().get("X-Key"))
+                .getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(isDown ? 503 : 413, page.length);
         exchange.getResponseBody().write(page);
         return;

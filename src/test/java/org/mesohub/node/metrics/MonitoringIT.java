@@ -30,6 +30,8 @@ import org.mesohub.api.config.ConfigFile;
 import org.mesohub.api.config.NodeConfig;
 import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.proto.v1.Delivery;
+import org.mesohub.proto.v1.SettingsServiceGrpcClient;
 import org.mesohub.storage.placement.Member;
 import org.mesohub.support.tls.Authority;
 import org.mesohub.support.tls.Certified;
@@ -74,13 +76,29 @@ class MonitoringIT {
       node.page("/metrics");
       eventually("a put", () -> node.put(file));
     }
+    var delivery = Delivery.newBuilder().setName("feed").setEvery("1d");
+    delivery.getSelectionBuilder().addNetworks("LIVE");
+    delivery.getDestinationBuilder().setUrl("file:" + folder);
+    eventually(
+        "a delivery",
+        () ->
+            NodeFixture.await(
+                nodes
+                    .get(0)
+                    .call(SettingsServiceGrpcClient.SetDelivery, List.of(delivery.build()))));
     System.gc(); // GC pauses are exported from the first one on
     eventually(
         "metrics that appear with use",
         () -> {
           scrapes = nodes.stream().map(node -> node.page("/metrics")).collect(Collectors.joining());
           return assertThat(scrapes)
-              .contains("jvm_gc_pause", "grpc_proxied", "grpc_calls", "http_requests", "STOPPED");
+              .contains(
+                  "jvm_gc_pause",
+                  "grpc_proxied",
+                  "grpc_calls",
+                  "http_requests",
+                  "STOPPED",
+                  "delivery=");
         });
   }
 

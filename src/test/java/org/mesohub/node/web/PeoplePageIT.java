@@ -68,6 +68,34 @@ class PeoplePageIT {
   }
 
   @Test
+  void a_failing_delivery_shows_its_backlog_and_cause_and_can_be_tried() throws Exception {
+    try (NodeFixture farm = start("farm", "")) {
+      farm.put(ROWS.getBytes(UTF_8));
+      Path out = folder.resolve("out");
+      new Client(farm.port(), "")
+          .refused(
+              "deliver set nws -n hills,town --every=1h --from=2024 --test --to=file:" + out, "");
+      try (User owner = open(farm)) {
+        owner
+            .sees(
+                "Rows of hills, town, every 1h",
+                "Rows waiting: 2",
+                "has no folder",
+                "Nothing was sent yet")
+            .look("deliveries");
+        owner.browser().assertAccessible();
+        Files.createDirectory(out);
+        owner
+            .press("Try now")
+            .press("Send")
+            .sees("with 2 rows")
+            .press("Done")
+            .sees("Rows waiting: 0", "Last sent");
+      }
+    }
+  }
+
+  @Test
   void theFirstAdministratorStaysSignedInAndSharesWithAPartner() throws Exception {
     try (NodeFixture farm = start("farm", "");
         NodeFixture lab = start("lab", "");

@@ -38,7 +38,8 @@ class CourierTest {
 
   private Result send(String keys, MailServer mail, int stations) {
     var to = Destination.of(Rules.exactly("name: r, when: silent, " + keys));
-    return new Courier(new Transport(vertx, mail, new Proxies(environment)), WebhookRequestTest.TEXT)
+    return new Courier(
+            new Transport(vertx, mail, new Proxies(environment)), WebhookRequestTest.TEXT)
         .send(new Outbox.Attempt(WebhookRequestTest.message("Roof", stations), to))
         .await()
         .get(to.get(0));

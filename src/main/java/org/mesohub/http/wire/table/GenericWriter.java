@@ -1,19 +1,19 @@
 package org.mesohub.http.wire.table;
 
-import java.util.stream.Stream;
-import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.mesohub.http.wire.table.TableColumn.Source;
+import java.util.stream.Stream;
 import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
 import org.mesohub.http.wire.table.OutputFormat.Trait;
+import org.mesohub.http.wire.table.TableColumn.Source;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -43,7 +43,9 @@ public final class GenericWriter implements BatchWriter {
       OutputFormat format, FormulaGuard guard, RowStyle style, List<TableColumn> columns) {
     this.columns = columns;
     this.table = new TypedTable(format, style);
-    this.writer = format.writer(columns.stream().map(one -> typed(format, one)).toList(), guard);
+    TableWriter usual =
+        format.writer(columns.stream().map(one -> typed(format, one)).toList(), guard);
+    this.writer = usual instanceof SeparatedWriter text ? text.withoutNaN() : usual;
   }
 
   private static List<TableColumn> withKeys(List<Column> values, RowStyle style) {

@@ -1,7 +1,5 @@
 package org.mesohub.http.wire.table;
 
-import java.io.IOException;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,50 +7,52 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.CsvWriter;
-import org.mesohub.format.FormatException;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.JsonWriter;
 import org.mesohub.format.MesoWestWriter;
 import org.mesohub.format.NdjsonWriter;
 import org.mesohub.format.RowStyle;
+import org.mesohub.format.ShefWriter;
 import org.mesohub.format.Wis2boxWriter;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.observation.Provenance;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.station.RecordHistory;
-import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.Channels;
-import org.mesohub.storage.scan.HistoryColumns;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.ValueMark;
 
 /** Writes rows as {@code get} and deliveries do. */
-public record ObservationWriter(OutputFormat format, RowStyle style, BatchWriter layout) implements BatchWriter {
+public record ObservationWriter(OutputFormat format, RowStyle style, BatchWriter layout)
+    implements BatchWriter {
   /**
    * For every format but the table. Some have their own layout for observations.
    *
    * @param stations the records from which a format adds positions, identifiers and sensors
    */
-  public static ObservationWriter of(OutputFormat format, List<Column> columns, FormulaGuard guard, RowStyle style, Function<StationKey, RecordHistory> stations) {
-    BatchWriter layout = switch (format) {
-      case csv -> new CsvWriter(columns, guard, style, ',');
-      case tsv -> new CsvWriter(columns, guard, style, '\t');
-      case json -> new JsonWriter(columns, style);
-      case ndjson -> new NdjsonWriter(columns, style);
-      case mesowest -> new MesoWestWriter();
-      case wis2box -> new Wis2boxWriter(stations);
-      default -> new GenericWriter(format, columns, guard, style);
-    };
+  public static ObservationWriter of(
+      OutputFormat format,
+      List<Column> columns,
+      FormulaGuard guard,
+      RowStyle style,
+      Function<StationKey, RecordHistory> stations) {
+    BatchWriter layout =
+        switch (format) {
+          case csv -> new CsvWriter(columns, guard, style, ',');
+          case tsv -> new CsvWriter(columns, guard, style, '\t');
+          case json -> new JsonWriter(columns, style);
+          case ndjson -> new NdjsonWriter(columns, style);
+          case mesowest -> new MesoWestWriter();
+          case wis2box -> new Wis2boxWriter(stations);
+          case shef -> new ShefWriter();
+          default -> new GenericWriter(format, columns, guard, style);
+        };
     return new ObservationWriter(format, style, layout);
   }
 
@@ -74,7 +74,11 @@ public record ObservationWriter(OutputFormat format, RowStyle style, BatchWriter
 
   /** What the format has left out or assumed so far, as lines for the user. */
   public List<String> notes() {
-    return layout instanceof Wis2boxWriter template ? template.notes() : List.of();
+    return switch (layout) {
+      case Wis2boxWriter template -> template.notes();
+      case ShefWriter shef -> shef.notes();
+      default -> List.of();
+    };
   }
 
   /** Makes the column "adjusted" name values by their headings, where those are not the labels. */
@@ -119,5 +123,4 @@ public record ObservationWriter(OutputFormat format, RowStyle style, BatchWriter
         index, new ColumnVector.Texts(old.column(), rows.rows(), old.states(), old.codes(), texts));
     return rows.withColumns(columns);
   }
-
 }

@@ -15,6 +15,7 @@ public final class SeparatedWriter implements TableWriter {
   private final Heading heading;
   private final Function<String, byte[]> encoder;
   private @Nullable NumberTexts numbers;
+  private boolean writesNaN = true;
 
   /** What stands above the rows. */
   public enum Heading {
@@ -35,6 +36,12 @@ public final class SeparatedWriter implements TableWriter {
     this.columns = columns;
     this.separator = separator;
     this.heading = heading;
+  }
+
+  /** Leaves missing numbers empty, as lists of observations do. */
+  SeparatedWriter withoutNaN() {
+    writesNaN = false;
+    return this;
   }
 
   @Override
@@ -97,7 +104,7 @@ public final class SeparatedWriter implements TableWriter {
             && column instanceof Cells.Numbers number
             && number.has(row)) {
           at = remembered.write(number.unscaled()[row], number.states()[row], to, at);
-        } else {
+        } else if (writesNaN || !(column instanceof Cells.Numbers empty) || empty.has(row)) {
           at = CellText.write(column, row, to, at);
         }
         to[at++] = (byte) separator;

@@ -1,5 +1,5 @@
 /**
- * The People page: tokens, partners, and who can read what.
+ * The People page: tokens, partners, who can read what, and deliveries.
  *
  * "Who can read what" applies the leader's tokens, anonymous access, policies and shares. It cannot list the users of other clusters, or
  * copies that were made earlier.
@@ -8,8 +8,9 @@
 import { titleOf } from "../common/site.js";
 import { fetched, showPartial } from "../common/ask.js";
 import { now, setClock } from "../common/clock.js";
+import { formDialog } from "../common/form.js";
 import { whileLate } from "../common/late.js";
-import { firstAdministrator, giveAccess, revoke, revokeKey, roleOf } from "./access.js";
+import { firstAdministrator, giveAccess, paragraphs, result, revoke, revokeKey, roleOf } from "./access.js";
 import { chooseShown, publish, unpublish } from "./publish.js";
 import { acceptInvitation, changeSharing, grantsText, inviteNode, invitePartner, removePartner } from "./partners.js";
 import { may, partnerOf, refreshSession } from "../common/session.js";
@@ -208,11 +209,48 @@ function readerSection(networks = [], partners = [], peers) {
   );
 }
 
+/**
+ * @typedef {object} DeliveryStatus
+ * @property {{name: string, every: string, report?: boolean, selection: {networks: string[]}, destination?: {url?: string}}} delivery
+ * @property {string} state
+ * @property {string} [lastSuccessUs]
+ * @property {string} [backlog]
+ * @property {boolean} [backlogIsLarger]
+ * @property {string} [failure]
+ * @property {string} [failingSinceUs]
+ */
+
+/** @type {(name: string) => Promise<unknown>} */
+const tryDelivery = (name) =>
+  formDialog(`Try ${name}`, {
+    fields: [h("p", {}, "The recipient gets one file now: what is waiting, or else the latest data.")],
+    submit: "Send",
+    onSubmit: async () => result(paragraphs(await call("SettingsService/TestDelivery", { name }))),
+  });
+
+/** @type {(status: DeliveryStatus) => HTMLElement} */
+function deliveryEntry({ delivery, state, lastSuccessUs, backlog = "0", backlogIsLarger, failure, failingSinceUs }) {
+  const { name, every, report, selection, destination } = delivery;
+  const content = report ? "Reports" : "Rows";
+  const since = Number(failingSinceUs) ? ` since ${time(failingSinceUs)}` : "";
+  return entry(
+    name,
+    [
+      `${content} of ${selection.networks.join(", ")}, every ${every}, to ${destination?.url ?? "no destination"}`,
+      `${content} waiting: ${backlogIsLarger ? "at least " : ""}${Number(backlog).toLocaleString("en")}`,
+      ...(failure ? [`Stopped${since}: ${failure}`] : []),
+    ],
+    Number(lastSuccessUs) ? `Last sent ${time(lastSuccessUs)}` : "Nothing was sent yet",
+    state !== "paused" && button("Try now", () => tryDelivery(name)),
+  );
+}
+
 async function sections() {
-  const [listed, { tokens = [] }, status] = await Promise.all([
+  const [listed, { tokens = [] }, status, { deliveries = [] }] = await Promise.all([
     fetched("pages/network-ids", { partial: "allow" }).then((response) => setClock(response).json()),
     call("SettingsService/ListTokens", {}),
     call("FederationService/Peers", {}),
+    call("SettingsService/ListDeliveries", {}),
   ]);
   const { networks } = listed;
   const [access, { principal }] = await Promise.all([
@@ -225,6 +263,14 @@ async function sections() {
     accessSection(tokens, principal, networks, consoles),
     partnerSection(access, status, networks),
     readerSection(access.networks, access.partners, status.peers ?? []),
+    section(
+      "Deliveries",
+      [],
+      note(
+        "A delivery sends rows or reports to a recipient on a schedule. It is set with the command mesohub deliver.",
+      ),
+      h("ul", { className: "entries" }, deliveries.map(deliveryEntry)),
+    ),
     section(
       "Nodes",
       [button("Invite a node", inviteNode)],
