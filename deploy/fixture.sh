@@ -240,6 +240,16 @@ review() {
   printf '%s\n' "$header" 2024-02-01T05:00Z,4.0 | mesohub put - --network lab --station A --source late
 }
 
+# A token of a group and one that soon expires. Their secrets are in the fixture.
+limits() {
+  printf '%s\n' 'station,time,air_temperature[Cel]' A,2024-02-01T06:00Z,5.0 B,2024-02-01T06:00Z,9.0 | mesohub put - --network lab
+  mesohub station set lab/A --attribute grower=miller
+  MESOHUB_TOKEN=$(mesohub token create ops --rights read,admin)
+  export MESOHUB_TOKEN
+  mesohub token create miller --rights read --group grower=miller >fixture/group.token
+  mesohub token create guest --rights read --expires 1min >fixture/expired.token
+}
+
 # Also leaves a killed folder whose log, after its last snapshot, gives up a lost day and follows a peer's revert.
 lost() {
   local config='data: lost\ncluster: {id: main}\nfederation: {acceptDeletionsFrom: [peer]}' header='network,station,time,air_temperature[Cel]'
@@ -351,5 +361,8 @@ if commands | grep '^  estimate ' >/dev/null; then
 fi
 if commands | grep '^  approve ' >/dev/null; then
   separate_backup review
+fi
+if mesohub token create --help | grep -e --expires >/dev/null; then
+  separate_backup limits
 fi
 pack

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.routing.NetworkAccess;
 import org.mesohub.api.routing.Ticket;
 import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.storage.scan.Groups;
 
 /**
  * The networks that a caller may read and change.
@@ -20,12 +21,14 @@ import org.mesohub.observation.notice.ChangeCode;
  *     its own. It decides what is disclosed.
  * @param visitor supplies the present scope of a caller without a token, or null if that has none.
  *     A limited token reads those networks too.
+ * @param groups limit it further, to their stations
  */
 public record NetworkScope(
     Set<String> networks,
     boolean publicOnly,
     List<String> path,
-    Supplier<@Nullable NetworkScope> visitor) {
+    Supplier<@Nullable NetworkScope> visitor,
+    Groups groups) {
   private static final Supplier<@Nullable NetworkScope> NO_VISITOR = () -> null;
 
   public static final NetworkScope ALL = new NetworkScope(Set.of(), false);
@@ -50,7 +53,12 @@ public record NetworkScope(
 
   /** Of a client of this cluster. */
   public NetworkScope(Set<String> networks, boolean publicOnly) {
-    this(networks, publicOnly, publicOnly ? List.of(Ticket.ANONYMOUS) : List.of(), NO_VISITOR);
+    this(
+        networks,
+        publicOnly,
+        publicOnly ? List.of(Ticket.ANONYMOUS) : List.of(),
+        NO_VISITOR,
+        Groups.NONE);
   }
 
   /** The scope of a token with this list of networks; an empty list does not limit it. */
@@ -60,22 +68,37 @@ public record NetworkScope(
 
   /** The same networks, with only what is disclosed along a path. */
   public NetworkScope outside(List<String> other) {
-    return new NetworkScope(networks, publicOnly, other, visitor);
+    return new NetworkScope(networks, publicOnly, other, visitor, groups);
+  }
+
+  /** Only the stations of some groups, if there are any. Their reader is an outsider. */
+  public NetworkScope inGroups(Groups some) {
+    return some.isEmpty()
+        ? this
+        : new NetworkScope(networks, publicOnly, PUBLIC.path, NO_VISITOR, some);
+  }
+
+  public boolean isOfGroup() {
+    return !groups.isEmpty();
   }
 
   /** The same networks, with only what visitors would get of them. */
   NetworkScope asOutsider() {
-    return publicOnly ? this : outside(Stream.concat(path.stream(), PUBLIC.path.stream()).toList());
+    return publicOnly || isOfGroup()
+        ? this
+        : outside(Stream.concat(path.stream(), PUBLIC.path.stream()).toList());
   }
 
   /** Whether it could read all of a network, and has {@link Caller#asOutsider asked} for less. */
   public boolean previews(String network) {
-    return !publicOnly && path.equals(PUBLIC.path) && permits(network);
+    return !publicOnly && !isOfGroup() && path.equals(PUBLIC.path) && permits(network);
   }
 
   /** A scope that also reads what a visitor may. Suppliers are compared, so pass a lasting one. */
   public NetworkScope orAs(Supplier<@Nullable NetworkScope> other) {
-    return networks.isEmpty() || publicOnly ? this : new NetworkScope(networks, false, path, other);
+    return networks.isEmpty() || publicOnly || isOfGroup()
+        ? this
+        : new NetworkScope(networks, false, path, other, groups);
   }
 
   /** What it has of some networks. */
@@ -86,7 +109,8 @@ public record NetworkScope(
         permitted.isEmpty() ? Set.of(NetworkAccess.NO_NETWORK) : permitted,
         publicOnly,
         path,
-        new Within(visitor, Set.copyOf(some)));
+        new Within(visitor, Set.copyOf(some)),
+        groups);
   }
 
   public boolean isAll() {
@@ -117,6 +141,11 @@ public record NetworkScope(
           ApiException.Reason.FORBIDDEN,
           "no anonymous access to " + object + ": send a token with the right to read",
           ChangeCode.NO_ANONYMOUS_ACCESS.of(object));
+    }
+    if (isOfGroup()) {
+      // The attribute may be private.
+      return new ApiException(
+          ApiException.Reason.FORBIDDEN, ChangeCode.ACCESS_IS_OF_GROUP.of(object));
     }
     return ApiException.of(
         ApiException.Reason.FORBIDDEN,

@@ -33,6 +33,7 @@ import org.mesohub.format.ReadSettings;
  * @param answering how the questions about the input are treated
  * @param keepOtherNetworks whether a replacement is limited to the networks of the input
  * @param keepsDeletions whether deleted rows stay deleted where the source repeats them
+ * @param keepsAttributes whether the attributes of a station list are left out
  * @param meanings how the rows were read, once that is known
  */
 public record PutOptions(
@@ -53,6 +54,7 @@ public record PutOptions(
     Answering answering,
     boolean keepOtherNetworks,
     boolean keepsDeletions,
+    boolean keepsAttributes,
     ReadMeanings meanings) {
   @Internal
   public PutOptions {}
@@ -125,6 +127,7 @@ public record PutOptions(
         .ownerCheck(ownerCheck)
         .answering(answering)
         .keepsDeletions(keepsDeletions)
+        .keepsAttributes(keepsAttributes)
         .meanings(meanings)
         .keepOtherNetworks(keepOtherNetworks);
   }
@@ -158,6 +161,7 @@ public record PutOptions(
     private @Nullable Consumer<String> ownerCheck;
     private Answering answering = Answering.DEFAULT;
     private boolean keepsDeletions;
+    private boolean keepsAttributes;
     private ReadMeanings meanings = ReadMeanings.NONE;
     private boolean keepOtherNetworks;
 
@@ -235,6 +239,11 @@ public record PutOptions(
       return this;
     }
 
+    public Builder keepsAttributes(boolean keeps) {
+      this.keepsAttributes = keeps;
+      return this;
+    }
+
     public Builder keepsDeletions(boolean keeps) {
       this.keepsDeletions = keeps;
       return this;
@@ -274,6 +283,7 @@ public record PutOptions(
           answering,
           keepOtherNetworks,
           keepsDeletions,
+          keepsAttributes,
           meanings);
     }
   }

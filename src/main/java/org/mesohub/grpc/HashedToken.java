@@ -1,6 +1,7 @@
 package org.mesohub.grpc;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +16,7 @@ import org.mesohub.api.Right;
 import org.mesohub.api.settings.StoredAccess;
 import org.mesohub.proto.internal.v1.TokenSetting;
 import org.mesohub.proto.v1.TokenInfo;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.support.hash.Sha256;
 
 /**
@@ -30,6 +32,9 @@ record HashedToken(Principal principal, byte[] hash, TokenInfo origin) {
 
   private static final int CREDENTIAL_BYTES = 8;
 
+  /** The stored hash of a limited token is longer; see {@code TokenSetting}. */
+  private static final int HASH_BYTES = 32;
+
   static HashedToken of(Principals.Token token) {
     String credential = credential(token.token(), token.rights(), token.scope());
     return new HashedToken(
@@ -42,10 +47,12 @@ record HashedToken(Principal principal, byte[] hash, TokenInfo origin) {
     TokenInfo info = stored.getInfo();
     var rights = EnumSet.allOf(Right.class);
     rights.removeIf(right -> !info.getRightsList().contains(right.toString()));
-    var scope = NetworkScope.of(Set.copyOf(info.getNetworksList()));
+    var scope =
+        NetworkScope.of(Set.copyOf(info.getNetworksList()))
+            .inGroups(Groups.parse(info.getGroupsList()));
     return new HashedToken(
         new Principal(info.getPrincipal(), rights, scope, REPLICATED + info.getId()),
-        stored.getHash().toByteArray(),
+        Arrays.copyOf(stored.getHash().toByteArray(), HASH_BYTES),
         info);
   }
 
@@ -58,7 +65,8 @@ record HashedToken(Principal principal, byte[] hash, TokenInfo origin) {
     all.replaceAll(token -> {
       Principal holder = token.principal;
       Set<String> networks = current(holder.scope().networks(), aliases);
-      List<Set<?>> grant = List.of(holder.rights(), networks);
+      Groups groups = holder.scope().groups();
+      List<Set<?>> grant = List.of(holder.rights(), networks, groups.wanted().entrySet());
       boolean overridden =
           !grants.computeIfAbsent(holder.name(), first -> grant).equals(grant)
               && !token.origin.getConfigured();
@@ -68,7 +76,8 @@ record HashedToken(Principal principal, byte[] hash, TokenInfo origin) {
       if (overridden || (refusedPeer && !rights.contains(Right.ADMIN))) {
         rights.clear();
       }
-      return token.granting(rights, new NetworkScope(networks, holder.scope().publicOnly()));
+      return token.granting(
+          rights, new NetworkScope(networks, holder.scope().publicOnly()).inGroups(groups));
     });
     return all;
   }
@@ -113,6 +122,11 @@ record HashedToken(Principal principal, byte[] hash, TokenInfo origin) {
 
     byte[] grant = Sha256.of(secret + " " + new TreeSet<>(rights) + scope.networks());
     return HexFormat.of().formatHex(grant, 0, CREDENTIAL_BYTES);
+  }
+
+  boolean hasExpired() {
+    return origin.getExpiresUs() != 0
+        && origin.getExpiresUs() <= System.currentTimeMillis() * 1_000;
   }
 
   TokenInfo info() {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.vertx.core.MultiMap;
 import java.security.MessageDigest;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ import org.mesohub.api.settings.StoredAccess;
 import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.http.Credentials;
+import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.notice.FailureCode;
 import org.mesohub.proto.internal.v1.TokenSetting;
 import org.mesohub.proto.v1.TokenInfo;
@@ -73,7 +75,8 @@ public final class Principals implements Authenticator {
           new TrustedProxies(List.of()),
           StoredAccess.NONE,
           Map.of(),
-          Principal.STRANGER);
+          Principal.STRANGER,
+          Map.of());
 
   private record Rules(
       List<HashedToken> hashedTokens,
@@ -81,7 +84,8 @@ public final class Principals implements Authenticator {
       TrustedProxies proxies,
       StoredAccess stored,
       Map<String, String> aliases,
-      Principal visitor) {}
+      Principal visitor,
+      Map<String, HashedToken> expiring) {}
 
   /**
    * A token as configured.
@@ -165,8 +169,12 @@ public final class Principals implements Authenticator {
     Map<String, String> names = aliases.get();
     List<HashedToken> tokens = HashedToken.inForce(configured, access, names);
     var valid = new HashSet<String>();
+    var expiring = new HashMap<String, HashedToken>();
     for (HashedToken token : tokens) {
       valid.add(token.principal().credential());
+      if (token.origin().getExpiresUs() != 0) {
+        expiring.put(token.principal().credential(), token);
+      }
       if (token.principal().rights().contains(Right.PEER)) {
         unrecordedHolders.add(token.principal().name());
       }
@@ -183,7 +191,7 @@ public final class Principals implements Authenticator {
     }
     unrecordedHolders.removeAll(access.tokenHolders());
     unrecordedHolders.removeAll(access.removed());
-    rules = new Rules(tokens, anonymous, proxies, access, names, visitor);
+    rules = new Rules(tokens, anonymous, proxies, access, names, visitor, expiring);
   }
 
   private boolean isOpen(Rules current) {
@@ -263,12 +271,18 @@ public final class Principals implements Authenticator {
     }
     String token = authorization.substring(SCHEME.length()).trim();
     byte[] hash = Sha256.of(token);
-    Principal found = null;
+    HashedToken match = null;
     for (HashedToken one : current.hashedTokens) { // no early exit, against timing attacks
       if (MessageDigest.isEqual(one.hash(), hash)) {
-        found = one.principal();
+        match = one;
       }
     }
+    if (match != null && match.hasExpired()) {
+      throw unauthenticated(
+          "this token expired at %s: ask the operator of this node for a new one"
+              .formatted(Timestamps.format(match.origin().getExpiresUs())));
+    }
+    Principal found = match == null ? null : match.principal();
     if (found != null && found.rights().isEmpty()) {
       throw unauthenticated(
           "this token is suspended, because "
@@ -339,7 +353,8 @@ public final class Principals implements Authenticator {
         throw scope.forbidden("the metrics of all networks");
       }
     }
-    boolean reads = principal.rights().contains(Right.READ) && !scope.publicOnly();
+    boolean reads =
+        principal.rights().contains(Right.READ) && !scope.publicOnly() && !scope.isOfGroup();
     return network -> reads && scope.permits(network);
   }
 
@@ -466,7 +481,9 @@ public final class Principals implements Authenticator {
   }
 
   private boolean isRevoked(Principal principal) {
+    HashedToken expiring = rules().expiring.get(principal.credential());
     return isRevokedForAllMembers(principal)
+        || (expiring != null && expiring.hasExpired())
         || (wasAdmittedOpenly(principal)
             ? requiresTokens()
             : !validity.getOrDefault(principal.credential(), true));

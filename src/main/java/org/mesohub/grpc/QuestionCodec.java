@@ -92,6 +92,7 @@ public final class QuestionCodec {
             org.mesohub.proto.v1.Selection.newBuilder()
                 .addAllStations(message.getStationsList())
                 .addAllNetworks(message.getNetworksList())
+                .addAllGroups(message.getGroupsList())
                 .build());
     options.from = message.getLocalFrom();
     options.to = message.getLocalTo();
@@ -114,7 +115,8 @@ public final class QuestionCodec {
             message.hasWaitMs() ? Integer.toUnsignedLong(message.getWaitMs()) : -1,
             message.getScope() == Scope.SCOPE_ALL,
             false,
-            Disclosures.WHOLE));
+            Disclosures.WHOLE,
+            null));
   }
 
   /**

@@ -167,7 +167,8 @@ final class NodeServices {
     security =
         new NodeSecurity(
             vertx, config, registry, clockMicros, principals, federation, durable.bus());
-    StoredTokens storedTokens = tokens.serve(federation, catalogue, clockMicros);
+    StoredTokens storedTokens =
+        tokens.serve(federation, catalogue, clockMicros, started(ingest).committer()::mayWrite);
     federation
         .settingsCalls()
         .addChange(

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +83,10 @@ record TokenModule(
   }
 
   StoredTokens serve(
-      FederationModule federation, CatalogueLog catalogue, LongSupplier clockMicros) {
+      FederationModule federation,
+      CatalogueLog catalogue,
+      LongSupplier clockMicros,
+      IntPredicate mayWrite) {
     var tokens =
         new StoredTokens(
             federation.settings(),
@@ -90,6 +94,7 @@ record TokenModule(
             config.cluster(),
             federation.clientApi(),
             clockMicros,
+            mayWrite,
             this::awaitMembers);
     tokens.addTo(federation.settingsCalls());
     new AccessResumption(federation.settings(), catalogue, this::awaitMembers)

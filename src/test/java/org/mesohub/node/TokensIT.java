@@ -192,12 +192,24 @@ class TokensIT {
     eventually("a put", () -> nobody.ok("put - --network a", ROWS));
     Client ops = client(all.get(0), eventually("the first token", () -> nobody.ok(CREATE_ADMIN)));
     String reader = ops.ok("token create reader --rights read,put").strip();
+    ops.ok("put - --network a", ROWS.replace("ROOF", "FIELD"));
+    client(all.get(0), ops.ok("token create curator --rights read,curate"))
+        .ok("station set a/FIELD --attribute grower=miller");
+    String grower = ops.ok("token create grower --rights read --group grower=miller");
     var events = new ArrayList<InputStream>();
     var uploads = new ArrayList<Socket>();
     for (NodeFixture member : all) {
       client(member, reader).ok("peer status");
       assertThat(client(member, "").refused("peer status", "")).contains("wants a token");
       assertThat(client(member, reader).ok(GET)).contains("ROOF");
+      Client ofGroup = client(member, grower);
+      for (String read :
+          List.of(
+              ofGroup.ok("get"),
+              get(ofGroup, TABLE).text(),
+              get(ofGroup, "/pages/stations?q=").text())) {
+        assertThat(read).contains("FIELD").doesNotContain("ROOF");
+      }
       var upload = new Socket("127.0.0.1", member.port());
       uploads.add(upload);
       String head =

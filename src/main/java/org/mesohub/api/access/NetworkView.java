@@ -151,7 +151,7 @@ public record NetworkView(
             String.join("\t", scope.networks()),
             access.toString(),
             String.valueOf(open),
-            disclosures.toString());
+            disclosures.toString() + scope.groups());
     return HexFormat.of().formatHex(Sha256.of(text), 0, 16);
   }
 
@@ -191,10 +191,10 @@ public record NetworkView(
     return visible.size() == all.size() ? all : visible;
   }
 
-  /** A day without its hidden networks. If it has any, its rows are unknown and given as 0. */
+  /** A day without its hidden networks. If it may have hidden rows, its rows are given as 0. */
   public Map.Entry<Day, DayEntry> day(Map.Entry<Day, DayEntry> day) {
     DayEntry all = day.getValue();
-    return all.networks().stream().allMatch(this::shows)
+    return !scope.isOfGroup() && all.networks().stream().allMatch(this::shows)
         ? day
         : Map.entry(
             day.getKey(), new DayEntry(all.version(), all.runs(), 0, visible(all.present())));

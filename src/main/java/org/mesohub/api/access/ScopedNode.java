@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -41,8 +42,9 @@ import org.mesohub.storage.store.RejectStore.Rejected;
 
 /**
  * Limits a node to the {@link NetworkScope} of its caller. Reads are narrowed before they are
- * planned, so limits, aggregates, cache keys and forwarded queries need no filter of their own.
- * What the caller gets of a network is left to a {@link DisclosedNode}.
+ * planned, so limits, aggregates, cache keys and forwarded queries need no filter of their own. So
+ * are the reads of a token that is limited to groups, to their {@link GroupMembers}. What the
+ * caller gets of a network is left to a {@link DisclosedNode}.
  *
  * <p>It serves no data before {@link #calledBy}, so a route that forgets its caller fails instead
  * of leaking. An unlimited caller gets the underlying node.
@@ -59,6 +61,9 @@ public final class ScopedNode implements NodeApi {
   private final @Nullable NetworkScope scope;
   private final Reach reach;
 
+  /** Of a snapshot for a caller with groups, so that all its reads have the same stations. */
+  private final @Nullable GroupMembers pinned;
+
   /**
    * @param federation the source of sharing policies and of the networks of peers
    */
@@ -67,14 +72,21 @@ public final class ScopedNode implements NodeApi {
         node,
         new Shared(node, federation, new KnownNetworks(federation), new VisibleDays()),
         null,
-        Reach.LOCAL);
+        Reach.LOCAL,
+        null);
   }
 
-  private ScopedNode(NodeApi node, Shared shared, @Nullable NetworkScope scope, Reach reach) {
+  private ScopedNode(
+      NodeApi node,
+      Shared shared,
+      @Nullable NetworkScope scope,
+      Reach reach,
+      @Nullable GroupMembers pinned) {
     this.node = node;
     this.shared = shared;
     this.scope = scope;
     this.reach = reach;
+    this.pinned = pinned;
   }
 
   private NetworkScope scope() {
@@ -93,7 +105,23 @@ public final class ScopedNode implements NodeApi {
   }
 
   private NodeApi over(NodeApi other) {
-    return new ScopedNode(other, shared, scope, reach);
+    return new ScopedNode(other, shared, scope, reach, pinned);
+  }
+
+  /** An id may have been another station's at an earlier commit, so it must be a member at both. */
+  private Future<GroupMembers> members(long asOfCommit) {
+    LongFunction<Future<GroupMembers>> at =
+        commit -> GroupMembers.of(shared.root, scope().groups(), scope().networks(), commit);
+    Future<GroupMembers> now = pinned == null ? at.apply(0) : Future.succeededFuture(pinned);
+    return asOfCommit == 0
+        ? now
+        : now.compose(present -> at.apply(asOfCommit).map(then -> then.where(present::has)));
+  }
+
+  private Future<Selection> inGroup(Selection resolved, long asOfCommit) {
+    return scope().isOfGroup()
+        ? members(asOfCommit).map(group -> group.narrow(resolved))
+        : Future.succeededFuture(resolved);
   }
 
   @Override
@@ -109,13 +137,18 @@ public final class ScopedNode implements NodeApi {
         scope == null ? new DisclosedNode(called, disclosures, first::previews) : called,
         shared,
         first,
-        reach);
+        reach,
+        pinned);
   }
 
   @Override
   public NodeApi reaching(Reach reach) {
     return new ScopedNode(
-        node.reaching(scope().publicOnly() ? reach.anonymously() : reach), shared, scope, reach);
+        node.reaching(scope().publicOnly() ? reach.anonymously() : reach),
+        shared,
+        scope,
+        reach,
+        pinned);
   }
 
   @Override
@@ -125,7 +158,11 @@ public final class ScopedNode implements NodeApi {
 
   @Override
   public Future<NodeApi> snapshot(CompletionStage<?> done) {
-    return node.snapshot(done).map(this::over);
+    return node.snapshot(done)
+        .compose(fixed ->
+            scope != null && scope.isOfGroup()
+                ? members(0).map(group -> new ScopedNode(fixed, shared, scope, reach, group))
+                : Future.succeededFuture(over(fixed)));
   }
 
   @Override
@@ -183,6 +220,7 @@ public final class ScopedNode implements NodeApi {
     NetworkView before = view();
     return narrow(
             before, query.selection(), isFederated() && !query.history() && query.asOfCommit() == 0)
+        .compose(rows -> inGroup(rows, query.asOfCommit()))
         // Only a selection that lists its networks is sure to get no columns of others.
         .map(rows -> before.showsAll() ? rows : before.select(rows, rows.namedNetworks()))
         .map(selection -> query.of(selection, query.limit()).hinting(query.hint()))
@@ -201,7 +239,9 @@ public final class ScopedNode implements NodeApi {
     return view.showsAll() && view.disclosures().isWhole()
         ? Future.succeededFuture()
         : VisibleVariables.require(
-            node::query, query, () -> narrow(view, Selection.ALL, isFederated()));
+            node::query,
+            query,
+            () -> narrow(view, Selection.ALL, isFederated()).compose(all -> inGroup(all, 0)));
   }
 
   @Override
@@ -261,21 +301,23 @@ public final class ScopedNode implements NodeApi {
 
   /** Lists are filtered afterwards: they have no limit, and include networks without rows. */
   private Future<Selection> listed(Selection asked) {
-    return listed(asked, node::canonical);
+    return listed(asked, node::canonical, 0);
   }
 
-  private Future<Selection> listed(Selection asked, UnaryOperator<Selection> canonical) {
+  private Future<Selection> listed(
+      Selection asked, UnaryOperator<Selection> canonical, long asOfCommit) {
     return Future.succeededFuture(asked)
         .map(named -> view().resolve(named, canonical))
         .map(selection ->
             !selection.namedNetworks().isEmpty() || view().candidates().isEmpty()
                 ? selection
-                : view().select(selection, view().candidates()));
+                : view().select(selection, view().candidates()))
+        .compose(selection -> inGroup(selection, asOfCommit));
   }
 
   @Override
   public Future<Set<String>> withoutEarlierValues(Selection selection) {
-    return listed(selection, node::canonicalHere)
+    return listed(selection, node::canonicalHere, 0)
         .compose(node::withoutEarlierValues)
         .map(all -> view().visible(all));
   }
@@ -292,7 +334,7 @@ public final class ScopedNode implements NodeApi {
 
   @Override
   public Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
-    return listed(selection, node::canonicalHere)
+    return listed(selection, node::canonicalHere, commit)
         .compose(shown -> node.stationsAsOf(shown, commit))
         .map(all -> view().stations(all));
   }
@@ -311,6 +353,15 @@ public final class ScopedNode implements NodeApi {
         .map(all -> new Listed<>(view().stations(all.items()), all.peers()));
   }
 
+  /** The members of a group change without the versions of days, so its counts are not kept. */
+  private VisibleDays visibleDays() {
+    return scope().isOfGroup() ? new VisibleDays() : shared.days;
+  }
+
+  private NodeApi counter() {
+    return scope().isOfGroup() ? this : node;
+  }
+
   /** Keeps every day, for its version; {@link #listDays} is the list for clients. */
   @Override
   public Future<List<Map.Entry<Day, DayEntry>>> days(TimeRange range) {
@@ -323,12 +374,12 @@ public final class ScopedNode implements NodeApi {
 
   @Override
   public Future<Listed<Map.Entry<Day, DayEntry>>> listDays(TimeRange range) {
-    return node.listDays(range).compose(all -> shared.days.list(node, view(), all, true));
+    return node.listDays(range).compose(all -> visibleDays().list(counter(), view(), all, true));
   }
 
   @Override
   public Future<Listed<Map.Entry<Day, DayEntry>>> countDays(TimeRange range) {
-    return node.listDays(range).compose(all -> shared.days.list(node, view(), all, false));
+    return node.listDays(range).compose(all -> visibleDays().list(counter(), view(), all, false));
   }
 
   @Override
@@ -337,7 +388,7 @@ public final class ScopedNode implements NodeApi {
         .compose(all ->
             view().showsAll() && view().disclosures().isWhole()
                 ? Future.succeededFuture(all)
-                : shared.days.fingerprints(this, view(), all));
+                : visibleDays().fingerprints(this, view(), all));
   }
 
   @Override
@@ -363,7 +414,7 @@ public final class ScopedNode implements NodeApi {
 
   @Override
   public Future<NodeStatus> status() {
-    return scope().isPublishedOnly()
+    return scope().isPublishedOnly() || scope().isOfGroup()
         ? forbidden("the cluster's status")
         : node.status().map(all -> view().status(all));
   }
@@ -375,12 +426,16 @@ public final class ScopedNode implements NodeApi {
 
   @Override
   public StationEdits edits() {
-    return new ScopedEdits(node.edits(), view());
+    var edits = new ScopedEdits(node.edits(), view());
+    return scope().isOfGroup() ? new GroupEdits(node, edits, scope(), this::members) : edits;
   }
 
   @Override
   public Overviews overviews() {
-    return new ScopedOverviews(node, view());
+    var overviews = new ScopedOverviews(node, view());
+    return scope().isOfGroup()
+        ? new GroupOverviews(overviews, scope(), () -> members(0))
+        : overviews;
   }
 
   @Override
@@ -464,6 +519,9 @@ public final class ScopedNode implements NodeApi {
 
   @Override
   public Future<List<StationInfo>> knownStations(Selection selection) {
-    return listed(selection).compose(node::knownStations).map(all -> view().stations(all));
+    // For a named network it would return any of its stations.
+    return scope().isOfGroup()
+        ? Future.succeededFuture(List.of())
+        : listed(selection).compose(node::knownStations).map(all -> view().stations(all));
   }
 }

@@ -4,15 +4,20 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.api.OptionGuard;
 import org.mesohub.api.settings.StoredAccess;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.option.OutputOption;
+import org.mesohub.cli.option.SelectionOptions;
+import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ListOutput;
+import org.mesohub.observation.TimeExpression;
+import org.mesohub.observation.Timestamps;
 import org.mesohub.proto.v1.IssuedSecret;
 import org.mesohub.proto.v1.ListTokensRequest;
 import org.mesohub.proto.v1.RevokeTokenRequest;
@@ -55,12 +60,34 @@ public record TokenCommand(Console console) implements Runnable {
               paramLabel = "NAME",
               split = ",",
               description = "Limit it to these networks (default: all).")
-          @Nullable List<String> networks) {
+          @Nullable List<String> networks,
+      @Option(
+              names = "--group",
+              paramLabel = "NAME=VALUE",
+              description =
+                  "Limit it to reading the stations with an attribute, as an outside reader. Repeatable.")
+          @Nullable List<String> groups,
+      @Option(
+              names = "--expires",
+              paramLabel = "TIME",
+              description =
+                  "When it ends: a duration such as 180d, or a time such as 2027-11-01, in UTC unless it has an offset (default: never).")
+          @Nullable String expires) {
     if (networks != null && networks.isEmpty()) {
       throw CliException.usage("--network names no network; omit it to allow all");
     }
     var request = TokenInfo.newBuilder().setPrincipal(principal).addAllRights(rights);
     request.addAllNetworks(networks == null ? List.of() : networks);
+    request.addAllGroups(groups == null ? List.of() : groups);
+    if (expires != null) {
+      String time = TimeExpression.duration(expires).isPresent() ? "now+" + expires : expires;
+      // 0 would mean never.
+      request.setExpiresUs(
+          Math.max(1, TimeArgument.bound("--expires", time, SelectionOptions.nowMicros())));
+    }
+    if (groups != null || expires != null) {
+      request.addRights(OptionGuard.LIMITS);
+    }
     try (NodeClient client = connection.connect(console)) {
       IssuedSecret issued = client.change(SettingsServiceGrpcClient.CreateToken, request.build());
       console.line(issued.getToken());
@@ -79,7 +106,8 @@ public record TokenCommand(Console console) implements Runnable {
       @Mixin FormulaGuardOption guard) {
     var list =
         new ListOutput(
-            output.format(console), "id,principal,rights,networks,source,created:time,created_by");
+            output.format(console),
+            "id,principal,rights,networks,source,created:time,created_by,groups,expires:time");
     try (NodeClient client = connection.connect(console)) {
       var request = ListTokensRequest.getDefaultInstance();
       for (TokenInfo token :
@@ -92,7 +120,9 @@ public record TokenCommand(Console console) implements Runnable {
             String.join(" ", token.getNetworksList()),
             token.getConfigured() ? "file" : "stored",
             token.getConfigured() ? "" : created.toString(),
-            token.getCreatedBy());
+            token.getCreatedBy(),
+            String.join(", ", token.getGroupsList()),
+            token.getExpiresUs() == 0 ? "" : Timestamps.format(token.getExpiresUs()));
       }
     }
     output.write(console, list, guard.value());

@@ -17,10 +17,12 @@ import org.mesohub.proto.v1.EditResponse;
 import org.mesohub.proto.v1.ListEditsRequest;
 import org.mesohub.proto.v1.ListEditsResponse;
 import org.mesohub.proto.v1.NetworksRequest;
+import org.mesohub.proto.v1.SelectionOrBuilder;
 import org.mesohub.proto.v1.ShowRequest;
 import org.mesohub.proto.v1.ShowResponse;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StationServiceGrpcClient;
+import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.storage.catalog.EditCodec;
 
 /**
@@ -32,6 +34,14 @@ public final class StationCalls {
   public static final int EDITS_MAX = 2_000;
 
   private StationCalls() {}
+
+  /** Begins a request for the stations, networks and groups of a selection. */
+  public static StationsRequest.Builder stations(SelectionOrBuilder selection) {
+    return StationsRequest.newBuilder()
+        .addAllStations(selection.getStationsList())
+        .addAllNetworks(selection.getNetworksList())
+        .addAllGroups(selection.getGroupsList());
+  }
 
   /** Commits edits atomically. Every failure is a {@link CliException}. */
   public static EditResponse edit(NodeClient client, EditRequest request) {

@@ -7,9 +7,12 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.ResponseReader;
+import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.export.dataset.ExportException;
 import org.mesohub.cli.option.NoticeLines;
 import org.mesohub.cli.option.ReadDefaults;
@@ -22,7 +25,9 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.ProgressMeter;
 import org.mesohub.cli.terminal.ProgressText;
+import org.mesohub.grpc.ListCodec;
 import org.mesohub.http.wire.table.OutputFormat;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
@@ -100,6 +105,7 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
             .setScope(Scope.SCOPE_LOCAL)
             .setQuality(read.filter.quality(/* copies= */ !packaged));
     try (NodeClient client = read.connect(console, query.build())) {
+      resolveGroups(client, query);
       ExportRun.Outcome outcome = export(client, query.build(), root);
       console.line(
           "%s: %s rows at commit %s; months: %s written, %s unchanged, %s removed"
@@ -126,6 +132,25 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
           ? ExitCode.OK
           : new ReadNotices(console, client, query.build(), zone, read.output.quiet)
               .print(QueryEnd.getDefaultInstance(), new ResultContents(query.build()), "");
+    }
+  }
+
+  /** A data set names its stations, so that a change of a group is a change of its options. */
+  private void resolveGroups(NodeClient client, QueryRequest.Builder query) {
+    if (query.getSelection().getGroupsCount() == 0) {
+      return;
+    }
+    var request = StationCalls.stations(query.getSelection()).setScope(Scope.SCOPE_LOCAL).build();
+    var members = query.getSelectionBuilder().clearGroups().clearStations();
+    try (var pages = ResponseReader.open(client, ObservationServiceGrpcClient.Stations, request)) {
+      for (var page = pages.next(); page != null; page = pages.next()) {
+        page.getStationsList()
+            .forEach(one -> members.addStations(ListCodec.station(one).key().toString()));
+        new NoticeLines(console, false).print(NoticeCodec.read(page.getTypedNoticesList()));
+      }
+    }
+    if (members.getStationsCount() == 0) {
+      throw CliException.usage("--group selects no station; nothing was exported");
     }
   }
 

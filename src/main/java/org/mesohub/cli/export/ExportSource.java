@@ -11,6 +11,7 @@ import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.client.ResponseReader;
+import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.export.dataset.ExportException;
 import org.mesohub.cli.export.dataset.MonthSorter;
 import org.mesohub.cli.export.dataset.Snapshot;
@@ -28,7 +29,6 @@ import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.Selection;
-import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.storage.catalog.Restorations;
 import org.mesohub.storage.scan.AnswerBatch;
 
@@ -89,11 +89,7 @@ final class ExportSource {
     if (named.getNetworksCount() + named.getStationsCount() == 0) {
       return List.of();
     }
-    var request =
-        StationsRequest.newBuilder()
-            .setScope(Scope.SCOPE_AUTO)
-            .addAllNetworks(named.getNetworksList())
-            .addAllStations(named.getStationsList());
+    var request = StationCalls.stations(named).setScope(Scope.SCOPE_AUTO);
     var clusters = new ArrayList<String>();
     try (var pages =
         ResponseReader.open(client, ObservationServiceGrpcClient.Stations, request.build())) {

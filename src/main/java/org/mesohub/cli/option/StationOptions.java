@@ -2,6 +2,7 @@ package org.mesohub.cli.option;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.mesohub.api.OptionGuard;
 import org.mesohub.proto.v1.Selection;
 import picocli.CommandLine.Option;
 
@@ -21,11 +22,23 @@ public final class StationOptions {
       description = "Network id. Repeatable or comma-separated.")
   public List<String> networks = new ArrayList<>();
 
+  @Option(
+      names = "--group",
+      paramLabel = "NAME=VALUE",
+      description =
+          "Stations with an attribute, such as county=Story. Repeatable: any value of each attribute.")
+  public List<String> groups = new ArrayList<>();
+
   public boolean isEmpty() {
-    return stations.isEmpty() && networks.isEmpty();
+    return stations.isEmpty() && networks.isEmpty() && groups.isEmpty();
   }
 
   public Selection.Builder selection() {
-    return Selection.newBuilder().addAllStations(stations).addAllNetworks(networks);
+    var selection =
+        Selection.newBuilder()
+            .addAllStations(stations)
+            .addAllNetworks(networks)
+            .addAllGroups(groups);
+    return groups.isEmpty() ? selection : selection.addStations(OptionGuard.LIMITS);
   }
 }

@@ -4,6 +4,7 @@ import java.time.ZoneId;
 import java.util.Optional;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.option.CacheOption;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.option.FilterOptions;
@@ -19,7 +20,6 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.Selection;
-import org.mesohub.proto.v1.StationsRequest;
 import picocli.CommandLine.Mixin;
 
 /**
@@ -53,12 +53,7 @@ public final class ReadOptions {
     }
     TimeRange range = filter.keys.widest(SelectionOptions.nowMicros());
     Selection rows = filter.selectionOfAllTimes();
-    var stations =
-        StationsRequest.newBuilder()
-            .addAllStations(rows.getStationsList())
-            .addAllNetworks(rows.getNetworksList())
-            .setMaxStalenessMs(stale.millis())
-            .setScope(within);
+    var stations = StationCalls.stations(rows).setMaxStalenessMs(stale.millis()).setScope(within);
     if (rows.hasBbox()) {
       stations.setBbox(rows.getBbox());
     }

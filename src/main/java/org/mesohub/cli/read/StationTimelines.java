@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
+import org.mesohub.cli.client.StationCalls;
 import org.mesohub.grpc.ListCodec;
 import org.mesohub.http.wire.table.OutputFormat;
 import org.mesohub.observation.StationKey;
@@ -12,7 +13,6 @@ import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.StationInfo;
-import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StationsResponse;
 import org.mesohub.storage.scan.StationTimeline;
 
@@ -27,9 +27,7 @@ final class StationTimelines {
       return key -> RecordHistory.NONE;
     }
     var request =
-        StationsRequest.newBuilder()
-            .addAllNetworks(query.getSelection().getNetworksList())
-            .addAllStations(query.getSelection().getStationsList())
+        StationCalls.stations(query.getSelection())
             .setMaxStalenessMs(query.getMaxStalenessMs())
             .setScope(query.getScope())
             .build();

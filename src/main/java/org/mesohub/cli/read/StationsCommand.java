@@ -3,13 +3,16 @@ package org.mesohub.cli.read;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
+import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.option.BboxArgument;
 import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.FormulaGuardOption;
@@ -18,6 +21,7 @@ import org.mesohub.cli.option.OutputOption;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.SearchOption;
+import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.StaleOption;
 import org.mesohub.cli.option.StationOptions;
 import org.mesohub.cli.option.ZoneOption;
@@ -39,6 +43,7 @@ import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.proto.v1.StationPlace;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StationsResponse;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.StationPositions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -105,16 +110,20 @@ public final class StationsCommand extends ClientCommand {
       description = "Show each station's position history instead of its metadata.")
   boolean moves;
 
+  @Option(
+      names = {"--attribute", "--attr"},
+      paramLabel = "NAME",
+      split = ",",
+      description = "Add a column with the present value of each of these attributes.")
+  List<String> attributes = new ArrayList<>();
+
   public StationsCommand(Console console) {
     super(console);
   }
 
   @Override
   public Integer call() {
-    var request =
-        StationsRequest.newBuilder()
-            .addAllNetworks(selected.networks)
-            .addAllStations(selected.stations);
+    var request = StationCalls.stations(selected.selection());
     request
         .addAllStates(states)
         .addAllCountries(countries)
@@ -133,14 +142,20 @@ public final class StationsCommand extends ClientCommand {
         moves
             ? "network,station,since:time,latitude:number,longitude:number"
             : "network,station,latitude:number,longitude:number,elevation_m:number,first:time,"
-                + "last:time,rows:number,name,state,country,source,variables,time_zone";
+                + "last:time,rows:number,name,state,country,source,variables,time_zone"
+                + attributes.stream()
+                    .map(name -> "," + name.replace(':', '_'))
+                    .collect(Collectors.joining());
     try (NodeClient client = connection.connect(console)) {
       ZoneId shown =
           zone.needsStations()
               ? zone.common(client, request.build(), TimeRange.ALL, 0)
               : zone.fixed();
       var listing = new ListOutput(format, heading, shown);
-      listing.prefer("network", "station", "name", "first", "last");
+      listing.prefer(
+          Stream.concat(
+                  Stream.of("network", "station", "name", "first", "last"), attributes.stream())
+              .toArray(String[]::new));
       try {
         return list(client, request.build(), listing);
       } catch (CallException e) {
@@ -211,11 +226,16 @@ public final class StationsCommand extends ClientCommand {
   }
 
   private void add(ListOutput listing, StationInfo station) {
+    var info = ListCodec.station(station);
     if (!moves) {
-      listing.row(cells(station, listing.isTable()));
+      Map<String, String> present = Groups.attributes(info.history(), SelectionOptions.nowMicros());
+      Stream<String> added =
+          attributes.stream().map(name -> present.getOrDefault(Groups.fold(name), ""));
+      listing.row(
+          Stream.concat(Stream.of(cells(station, listing.isTable())), added)
+              .toArray(String[]::new));
       return;
     }
-    var info = ListCodec.station(station);
     if (new StationPositions(info.history(), info.places()).followsMoves()) {
       addRecordedMoves(listing, station);
       return;

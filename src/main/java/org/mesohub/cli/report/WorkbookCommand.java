@@ -56,7 +56,8 @@ public final class WorkbookCommand extends ClientCommand {
     WorkbookRequest request =
         WorkbookRequest.newBuilder()
             .addAllNetworks(selected.networks)
-            .addAllStations(selected.stations)
+            .addAllStations(selected.selection().getStationsList())
+            .addAllGroups(selected.groups)
             .setLocalFrom(from)
             .setLocalTo(to)
             .setUnits(units.text())

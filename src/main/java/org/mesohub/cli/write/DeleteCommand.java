@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.object.ObjectPuts;
 import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.IdempotencyOptions;
+import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.option.ZoneOption;
@@ -50,7 +52,7 @@ import picocli.CommandLine.Option;
     name = "delete",
     description =
         "Delete rows by station, network and time. A date needs --zone where a station's day is not the UTC day. Earlier commits stay readable with get --as-of, unless --purge erases them.")
-public final class DeleteCommand extends ClientCommand {
+public final class DeleteCommand extends ClientCommand implements RefusesOptions {
   /** A purge responds when it has rewritten its days, which can take hours. */
   private static final Duration PURGE_PATIENCE = Duration.ofHours(24);
 
@@ -86,6 +88,11 @@ public final class DeleteCommand extends ClientCommand {
 
   public DeleteCommand(Console console) {
     super(console);
+  }
+
+  @Override
+  public Map<String, String> refusedOptions() {
+    return Map.of("--group", "name the stations whose rows are to be deleted");
   }
 
   @Override

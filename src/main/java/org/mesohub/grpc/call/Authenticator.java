@@ -2,6 +2,7 @@ package org.mesohub.grpc.call;
 
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
@@ -13,6 +14,14 @@ import org.mesohub.grpc.Principal;
 
 /** Authenticates and authorizes the callers of a port. Thread-safe. */
 public interface Authenticator {
+  /** The only calls of a token that is limited to groups. They read nothing but its stations. */
+  @Internal
+  Pattern CALLS_OF_GROUPS =
+      Pattern.compile(
+          "/mesohub\\.v1\\.(ObservationService/(Query|Latest|Stats|Follow|Stations|Days|FindCommit)"
+              + "|StationService/(Show|ListEdits|Networks)|ReportService/(Report|Workbook)"
+              + "|CheckService/Check|OverviewService/List)");
+
   /**
    * Identifies the sender of a request. Fails as UNAUTHENTICATED or FORBIDDEN unless it has the
    * right; a null right admits every caller.
@@ -73,6 +82,9 @@ public interface Authenticator {
     if (principal.scope().isPublishedOnly()
         && path.matches(".*(Status|/Peers|/getLeaderNode|AlertService/.*)")) {
       throw principal.scope().forbidden("the cluster's status and alerts");
+    }
+    if (principal.scope().isOfGroup() && !CALLS_OF_GROUPS.matcher(path).matches()) {
+      throw principal.scope().forbidden("the call " + path);
     }
     return principal;
   }

@@ -11,6 +11,7 @@ import org.mesohub.api.ObjectApi;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
+import org.mesohub.api.Right;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.wire.MessageBytes;
@@ -137,7 +138,10 @@ final class LegacyPut {
     if (open == null) {
       open =
           node.put(
-              PutOptions.builder(call.principal().name()).caller(call.caller().name()).build());
+              PutOptions.builder(call.principal().name())
+                  .caller(call.caller().name())
+                  .keepsAttributes(!call.principal().rights().contains(Right.CURATE))
+                  .build());
       rows = open;
       call.cleanup(open::cancel);
     }

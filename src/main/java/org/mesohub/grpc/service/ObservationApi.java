@@ -154,7 +154,7 @@ public final class ObservationApi {
               + " [from_us, to_us) that covers all times");
     }
     Selection selection = RequestCodec.deletion(requested);
-    if (selection.bbox() != null || !selection.where().isEmpty()) {
+    if (selection.hasFilter() || !selection.groups().isEmpty()) {
       throw invalid("selection: rows are deleted by times, stations and networks only");
     }
     PutOptions.@Nullable Token token =

@@ -11,6 +11,7 @@ import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.StationsRequest;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.Selection;
 
 /** {@code Stations} with {@code skip_damaged}: the stations of intact chunks, then the failure. */
@@ -20,6 +21,7 @@ final class ReadableStationsCall {
   static void handle(NodeApi node, Call call, StationsRequest request) {
     Selection selection = RequestCodec.stationSelection(request);
     StationSearch search = RequestCodec.search(request);
+    long now = System.currentTimeMillis() * 1_000;
     NodeApi reader =
         request.getMaxStalenessMs() > 0
             ? node.allowing(Duration.ofMillis(request.getMaxStalenessMs()))
@@ -29,7 +31,11 @@ final class ReadableStationsCall {
         .onComplete(
             found -> {
               Iterator<NodeApi.StationInfo> remaining =
-                  found.stations().stream().filter(search::matches).iterator();
+                  found.stations().stream()
+                      .filter(search::matches)
+                      .filter(
+                          one -> selection.groups().matches(Groups.attributes(one.history(), now)))
+                      .iterator();
               Outbound.pump(call, () -> next(remaining, found), () -> null);
             },
             call::fail);

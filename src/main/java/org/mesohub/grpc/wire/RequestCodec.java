@@ -34,6 +34,7 @@ import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.storage.scan.BoundingBox;
 import org.mesohub.storage.scan.Condition;
 import org.mesohub.storage.scan.Conditions;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
@@ -71,10 +72,24 @@ public final class RequestCodec {
     }
     return new Selection(
         range,
-        stations(selection.getStationsList()),
+        stations(selection.getStationsList(), selection.getGroupsList()),
         Set.copyOf(selection.getNetworksList()),
         selection.hasBbox() ? box(selection.getBbox()) : null,
-        List.copyOf(where));
+        List.copyOf(where),
+        groups(selection.getGroupsList()));
+  }
+
+  private static Groups groups(List<String> texts) {
+    try {
+      return Groups.parse(texts);
+    } catch (InvalidQueryException e) {
+      throw invalid(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** A request that has lost its groups keeps their mark, and so selects nothing more. */
+  private static List<StationSelector> stations(List<String> texts, List<String> groups) {
+    return stations(groups.isEmpty() ? texts : OptionGuard.unmark(texts));
   }
 
   /** Warns where a 0 in {@code from_us} or {@code to_us} is taken as 1970, but may be omitted. */
@@ -122,10 +137,11 @@ public final class RequestCodec {
   public static Selection stationSelection(StationsRequest request) {
     return new Selection(
         TimeRange.ALL,
-        stations(request.getStationsList()),
+        stations(request.getStationsList(), request.getGroupsList()),
         Set.copyOf(request.getNetworksList()),
         request.hasBbox() ? box(request.getBbox()) : null,
-        List.of());
+        List.of(),
+        groups(request.getGroupsList()));
   }
 
   public static StationSearch search(StationsRequest request) {
@@ -276,7 +292,8 @@ public final class RequestCodec {
   /** The options of a caller's put. One who may not delete rows does not undo deletions either. */
   public static PutOptions.Builder options(PutHeader header, String principal, Set<Right> rights) {
     return options(header, principal).toBuilder()
-        .keepsDeletions(header.getKeepDeletions() || !rights.contains(Right.DELETE));
+        .keepsDeletions(header.getKeepDeletions() || !rights.contains(Right.DELETE))
+        .keepsAttributes(!rights.contains(Right.CURATE));
   }
 
   public static PutOptions options(PutHeader header, String principal) {

@@ -50,6 +50,7 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.query.question.Answerer;
 import org.mesohub.query.question.Question;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
 
@@ -168,11 +169,12 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
 
   private void locations(Exchange exchange) {
     var request = new EdrRequest(Kind.LOCATIONS, exchange.params());
+    Groups groups = exchange.params().groups();
     describe(
         exchange,
         request.mediaType(),
         request.range(),
-        found -> documents(exchange).locations(found, request));
+        found -> documents(exchange).locations(found.within(groups), request));
   }
 
   private void describe(
@@ -274,9 +276,18 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
                             new StationSelector(
                                 key.station().equals(location) ? "" : key.network(), key.station()))
                         .toList());
-    return caches
-        .stations(
-            exchange, named, cache -> cache.confirmed(exchange, exchange.scope(), named, needed))
+    Groups groups = exchange.params().groups();
+    // Resolving them warns of a group without a station.
+    Future<?> warned =
+        groups.isEmpty()
+            ? Future.succeededFuture()
+            : exchange.context().select(named.withGroups(groups), 0);
+    return warned
+        .compose(done ->
+            caches.stations(
+                exchange,
+                named,
+                cache -> cache.confirmed(exchange, exchange.scope(), named, needed)))
         .map(known -> {
           known.readable().requireComplete(range);
           return known;
@@ -337,7 +348,8 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
   private void query(Exchange exchange, EdrRequest request, String id) {
     exchange.then(
         stations(exchange, request.range(), id)
-            .compose(known -> queried(exchange, known, request.range(), id)),
+            .compose(known -> queried(exchange, known, request.range(), id))
+            .map(all -> all.within(exchange.params().groups())),
         found -> {
           Callable<Planned> plan = () -> Planned.of(request, found, id);
           exchange.then(

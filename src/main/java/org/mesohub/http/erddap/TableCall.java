@@ -46,6 +46,7 @@ import org.mesohub.observation.notice.Severity;
 import org.mesohub.observation.station.NetworkDescription;
 import org.mesohub.query.question.Question;
 import org.mesohub.query.question.ResultSummary;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.ScanHint;
@@ -70,6 +71,7 @@ final class TableCall {
   private final String id;
   private final @Nullable String query;
   private final Scope scope;
+  private final Groups groups;
 
   /**
    * A dataset with its stored columns.
@@ -97,6 +99,7 @@ final class TableCall {
     this.id = Dataset.resolveId(id, exchange::network);
     this.query = exchange.request().query();
     this.scope = exchange.scope();
+    this.groups = OptionNames.groups(query);
   }
 
   /** Includes everything that any cluster acknowledged before the call. */
@@ -237,7 +240,9 @@ final class TableCall {
 
   private void refuseWithReasons(TableRequest request, Throwable notFound) {
     var keys =
-        new Question.Rows(Query.of(request.query().selection().filteredBy(null, List.of())), false);
+        new Question.Rows(
+            Query.of(request.query().selection().filteredBy(null, List.of()).withGroups(groups)),
+            false);
     var result = ResultSummary.empty("rows are stored, but none meets all constraints");
     exchange.then(
         keys.selection().range().isEmpty()
@@ -376,7 +381,12 @@ final class TableCall {
                   .at(request.places());
         };
 
-    var question = new Question.Table(request.asked(rows), request.isLatest(), request.derived());
+    Query asked = request.asked(rows);
+    var question =
+        new Question.Table(
+            asked.selecting(asked.selection().withGroups(groups)),
+            request.isLatest(),
+            request.derived());
     Function<TableRequest, TableWriter> writers =
         full -> format.writers().create(dataset, full.written(), guard);
     exchange
@@ -384,8 +394,9 @@ final class TableCall {
         .serve(
             writer.mediaType(),
             cacheKey(request, dataset, format),
-            // The elevations of derived variables may come from any day or station list.
-            request.derives() ? null : rows.selection().range(),
+            // The elevations of derived variables may come from any day or station list, and
+            // groups come from the records.
+            request.derives() || !groups.isEmpty() ? null : rows.selection().range(),
             () ->
                 Content.of(
                     PreparedReads.of(() -> exchange.answerer().table(question)),

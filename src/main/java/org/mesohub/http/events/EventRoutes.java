@@ -20,6 +20,7 @@ import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.wire.erddap.DapText;
 import org.mesohub.http.wire.erddap.Dataset;
 import org.mesohub.http.wire.erddap.NewRows;
+import org.mesohub.http.wire.erddap.OptionNames;
 import org.mesohub.http.wire.erddap.Places;
 import org.mesohub.http.wire.erddap.TableRequest;
 import org.mesohub.http.wire.table.TableColumn;
@@ -55,7 +56,7 @@ public record EventRoutes(MetadataCaches caches) {
                 "events: functions need a complete result and cannot be applied to a stream;"
                     + " remove them");
           }
-          Selection named = request.query().selection();
+          Selection named = request.query().selection().withGroups(OptionNames.groups(query));
           Supplier<Future<Places>> places = () -> caches.places(exchange, named);
           exchange.then(
               request.needsPlaces() ? places.get() : Future.succeededFuture(Places.NONE),
@@ -70,7 +71,7 @@ public record EventRoutes(MetadataCaches caches) {
                                 open(
                                     exchange,
                                     rows,
-                                    selected.confine(rows.query()),
+                                    rows.query().selecting(selected.selection()),
                                     since,
                                     places)));
               });

@@ -166,7 +166,7 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
                 named.networks().stream()
                     .filter(one -> !hidden.contains(one))
                     .collect(Collectors.toSet()));
-    return exchange.context().select(visible, 0);
+    return exchange.context().select(visible.withGroups(request.filter().wantedGroups()), 0);
   }
 
   private static List<Found> candidates(

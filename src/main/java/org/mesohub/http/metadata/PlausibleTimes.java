@@ -109,7 +109,8 @@ final class PlausibleTimes {
                   0,
                   site.variables(),
                   site.timeline(),
-                  site.gauges())
+                  site.gauges(),
+                  site.attributes())
               : new Site(
                   site.key(),
                   site.description(),
@@ -118,7 +119,8 @@ final class PlausibleTimes {
                   site.rows(),
                   site.variables(),
                   site.timeline(),
-                  site.gauges()));
+                  site.gauges(),
+                  site.attributes()));
     }
     return new Known(
         AnswerName.lasting(TextHash.of(Stream.of(name.toString()))),

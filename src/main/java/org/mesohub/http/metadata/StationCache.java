@@ -35,6 +35,7 @@ import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.query.context.FederatedStationCache;
 import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.StationPlace;
 import org.mesohub.storage.scan.StationTimeline;
@@ -386,6 +387,7 @@ public final class StationCache {
         StationTimeline.isPlain(info.history(), info.description(), info.places())
             ? StationTimeline.NONE
             : StationTimeline.of(info.history(), info.description(), info.places()),
-        GaugeRecord.of(info.history()));
+        GaugeRecord.of(info.history()),
+        Groups.attributes(info.history(), System.currentTimeMillis() * 1_000));
   }
 }

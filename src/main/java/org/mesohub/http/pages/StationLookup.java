@@ -17,13 +17,14 @@ import org.mesohub.observation.station.Located;
 import org.mesohub.observation.station.Period;
 import org.mesohub.observation.station.SearchFold;
 import org.mesohub.observation.station.SearchWords;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.StationTimeline;
 import org.mesohub.weather.statistics.StationZones;
 import org.mesohub.weather.statistics.index.BasePeriod;
 
 /**
- * Finds stations, with or without a position, by key, id, former id, other identifier or name:
- * {@code /pages/stations?q=}.
+ * Finds stations, with or without a position, by key, id, former id, other identifier, name or
+ * group: {@code /pages/stations?q=}.
  */
 final class StationLookup {
   private static final int RESULTS_MAX = 20;
@@ -46,6 +47,9 @@ final class StationLookup {
   private final String folded;
   private final SearchWords words;
 
+  /** Of a text such as {@code county=Story}. */
+  private final Groups groups;
+
   StationLookup(Params params, long nowMicros) {
     this.nowMicros = nowMicros;
     params.allow(Set.of("q", "network", "scope", "partial", "token"));
@@ -53,6 +57,7 @@ final class StationLookup {
     text = params.get("q");
     folded = SearchFold.of(text.strip());
     words = new SearchWords(text);
+    groups = text.matches("(?s)[^=]+=.+") ? Groups.parse(List.of(text)) : Groups.NONE;
   }
 
   /** The best matches; ties go to the station that reported last. */
@@ -96,7 +101,10 @@ final class StationLookup {
     if (SearchFold.of(site.name()).contains(folded)) {
       return Match.NAME;
     }
-    return words.matches(key, site, site.timeline().history()) ? Match.WORDS : Match.NONE;
+    boolean isInGroup = !groups.isEmpty() && groups.matches(site.attributes());
+    return isInGroup || words.matches(key, site, site.timeline().history())
+        ? Match.WORDS
+        : Match.NONE;
   }
 
   private boolean hasOtherId(Site site) {

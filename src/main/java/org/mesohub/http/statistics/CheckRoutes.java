@@ -59,7 +59,7 @@ public final class CheckRoutes {
           List.of(Endpoint.get("/check.:format", CheckRoutes::serve)));
 
   private static final String NAMES =
-      "station network bbox from to zone var units qc raw as-of by unchecked scope partial token formulaguard";
+      "station network group bbox from to zone var units qc raw as-of by unchecked scope partial token formulaguard";
 
   private static Params parse(@Nullable String query) {
     Params params = Params.parse(query, Set.of("station", "network", "var"));

@@ -35,7 +35,9 @@ public final class WorkbookRoute {
   private void serve(Exchange exchange) {
     exchange
         .params()
-        .allow(Set.of("station network from to zone units as-of scope partial token".split(" ")));
+        .allow(
+            Set.of(
+                "station network group from to zone units as-of scope partial token".split(" ")));
     var question =
         new Question.Workbook(StatisticsParams.options(exchange.params()), exchange.nowMicros());
     exchange

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.storage.scan.BoundingBox;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Suggestions;
 
@@ -27,6 +28,9 @@ public final class Params {
 
   private static final Pattern NETWORK_OF_STATION =
       Pattern.compile("((?:^|,) *+!?+)([^,/]++)(?=/)");
+
+  /** A comma between groups, as opposed to one in a value. */
+  private static final Pattern NEXT_GROUP = Pattern.compile(",(?=[^,=]*+=)");
 
   private final Map<String, String> values;
 
@@ -60,7 +64,7 @@ public final class Params {
         if (name.isEmpty() && value.isEmpty()) {
           continue;
         }
-        if (lists.contains(name)) {
+        if (lists.contains(name) || name.equals("group")) {
           values.merge(name, value, (before, next) -> before + "," + next);
           continue;
         }
@@ -144,6 +148,13 @@ public final class Params {
       parts.add(part.strip());
     }
     return parts;
+  }
+
+  /** The parameter {@code group}, which may be repeated. An empty one is refused, not ignored. */
+  public Groups groups() {
+    return values.containsKey("group")
+        ? Groups.parse(List.of(NEXT_GROUP.split(get("group"))))
+        : Groups.NONE;
   }
 
   /**

@@ -1,6 +1,7 @@
 package org.mesohub.http.wire;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
@@ -17,6 +18,7 @@ import org.mesohub.storage.scan.StationTimeline;
  * @param rows approximate number of rows
  * @param variables dictionary ids of the variables that it has values of
  * @param timeline {@link StationTimeline#NONE} if its records say no more than the description
+ * @param attributes its present {@link Groups#attributes}
  */
 public record Site(
     StationKey key,
@@ -26,7 +28,8 @@ public record Site(
     long rows,
     List<String> variables,
     StationTimeline timeline,
-    GaugeRecord gauges)
+    GaugeRecord gauges,
+    Map<String, String> attributes)
     implements Located {
   @Internal public static final double EARTH_RADIUS_METRES = 6_371_009;
 
@@ -47,7 +50,8 @@ public record Site(
         rows,
         variables,
         StationTimeline.NONE,
-        GaugeRecord.NONE);
+        GaugeRecord.NONE,
+        Map.of());
   }
 
   /** A station of which only the key is known. */
@@ -62,7 +66,8 @@ public record Site(
   }
 
   public Site with(Description other, StationTimeline records) {
-    return new Site(key, other, firstMicros, lastMicros, rows, variables, records, gauges);
+    return new Site(
+        key, other, firstMicros, lastMicros, rows, variables, records, gauges, attributes);
   }
 
   /** The station as it was at a time. */
@@ -90,7 +95,13 @@ public record Site(
     List<?> parts = List.of(key, description, firstMicros, lastMicros, rows, variables);
     return parts
         + (timeline.equals(StationTimeline.NONE) ? "" : " " + timeline)
-        + (gauges.isEmpty() ? "" : " " + gauges);
+        + (gauges.isEmpty() ? "" : " " + gauges)
+        + (attributes.isEmpty() ? "" : " " + attributes);
+  }
+
+  /** Empty if it has none. */
+  public String attribute(String name) {
+    return attributes.getOrDefault(name, "");
   }
 
   /** The status; {@code ACTIVE} if it is unknown. */

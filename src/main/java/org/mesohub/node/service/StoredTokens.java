@@ -4,20 +4,25 @@ import static org.mesohub.api.ApiException.invalid;
 
 import com.google.protobuf.ByteString;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.OptionGuard;
 import org.mesohub.api.Right;
+import org.mesohub.api.access.GroupMembers;
 import org.mesohub.api.config.ConfigException;
 import org.mesohub.api.config.ConfigFile;
 import org.mesohub.api.config.ConfigProblem;
@@ -27,14 +32,21 @@ import org.mesohub.api.settings.Partner;
 import org.mesohub.api.settings.Settings;
 import org.mesohub.api.settings.StoredAccess;
 import org.mesohub.grpc.Principals;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.station.Period;
 import org.mesohub.proto.internal.v1.TokenSetting;
 import org.mesohub.proto.v1.IssuedSecret;
 import org.mesohub.proto.v1.ListTokensRequest;
 import org.mesohub.proto.v1.ListTokensResponse;
 import org.mesohub.proto.v1.RevokeTokenRequest;
 import org.mesohub.proto.v1.TokenInfo;
+import org.mesohub.query.local.Blocking;
+import org.mesohub.storage.catalog.Snapshots;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.support.hash.Sha256;
 
@@ -42,6 +54,7 @@ import org.mesohub.support.hash.Sha256;
  * Creates, lists and revokes the tokens in the replicated log. Thread-safe; changes block.
  *
  * @param node resolves the names of networks
+ * @param mayWrite whether every voter reads a feature level
  * @param awaitMembers waits until a change is in force, and returns a note on members that lack it
  */
 public record StoredTokens(
@@ -50,8 +63,10 @@ public record StoredTokens(
     NodeConfig.Cluster cluster,
     NodeApi node,
     LongSupplier clockMicros,
+    IntPredicate mayWrite,
     Supplier<String> awaitMembers) {
   private static final int ID_BYTES = 6;
+  private static final long RECORDS_TIMEOUT_MS = 30_000;
 
   public void addTo(SettingsCalls calls) {
     calls.add("CreateToken", TokenInfo.parser(), this::create);
@@ -70,19 +85,27 @@ public record StoredTokens(
   private synchronized IssuedSecret create(String admin, TokenInfo request) {
     String secret = StoredAccess.newSecret();
     NodeConfig.Token valid = validated(request, secret);
+    Groups groups = Groups.parse(request.getGroupsList());
+    Set<String> networks = groups.isEmpty() ? resolved(valid) : networksOf(groups, valid);
     TokenInfo token =
         TokenInfo.newBuilder()
             .setId(random(ID_BYTES))
             .setPrincipal(valid.principal())
             .addAllRights(valid.rights().stream().sorted().map(Right::toString).toList())
-            .addAllNetworks(new TreeSet<>(resolved(valid)))
+            .addAllNetworks(new TreeSet<>(networks))
+            .addAllGroups(groups.texts())
+            .setExpiresUs(request.getExpiresUs())
             .setCreatedUs(clockMicros.getAsLong())
             .setCreatedBy(admin)
             .build();
     requireUsable(token);
     String text = describe(token);
-    var stored =
-        TokenSetting.newBuilder().setInfo(token).setHash(ByteString.copyFrom(Sha256.of(secret)));
+    byte[] hash = Sha256.of(secret);
+    if (!groups.isEmpty() || token.getExpiresUs() != 0) {
+      requireValidLimits(token);
+      hash = Arrays.copyOf(hash, hash.length + 1); // see TokenSetting
+    }
+    var stored = TokenSetting.newBuilder().setInfo(token).setHash(ByteString.copyFrom(hash));
     settings.update(StoredAccess.TOKEN, token.getId(), none -> stored.build());
     return SettingsCalls.issued(secret, Notice.notes(text + awaitMembers.get()));
   }
@@ -114,7 +137,7 @@ public record StoredTokens(
     var item =
         new HashMap<String, Object>(Map.of("principal", request.getPrincipal(), "token", secret));
     if (request.getRightsCount() > 0) {
-      item.put("rights", request.getRightsList());
+      item.put("rights", OptionGuard.unmark(request.getRightsList()));
     }
     if (request.getNetworksCount() > 0) {
       item.put("networks", request.getNetworksList());
@@ -136,6 +159,53 @@ public record StoredTokens(
     return names.canonical(Selection.ALL.withNetworks(token.networks())).networks();
   }
 
+  /** The networks of a token with groups: those that it names, or else those of their stations. */
+  private Set<String> networksOf(Groups groups, NodeConfig.Token token) {
+    if (!token.rights().equals(Set.of(Right.READ))) {
+      throw invalid("rights: a token that is limited to a group only reads; give it only read");
+    }
+    for (String name : groups.wanted().keySet()) {
+      if (Groups.isField(name) || Period.isOfReading(name)) {
+        throw invalid(
+            "group: whoever may put a station list can set '%s'; limit the token by another attribute"
+                .formatted(name));
+      }
+    }
+    Set<String> named = node.canonical(Selection.ALL.withNetworks(token.networks())).networks();
+    Set<StationKey> members =
+        Blocking.await(GroupMembers.of(node, groups, named, 0), RECORDS_TIMEOUT_MS, "the records")
+            .histories()
+            .keySet();
+    if (members.isEmpty()) {
+      throw invalid(
+          "group: no station of this cluster's own networks has %s; check its spelling, or set the attribute first"
+              .formatted(groups));
+    }
+    return named.isEmpty()
+        ? members.stream().map(StationKey::network).collect(Collectors.toSet())
+        : named;
+  }
+
+  private void requireValidLimits(TokenInfo token) {
+    long expires = token.getExpiresUs();
+    if (expires != 0 && (expires <= token.getCreatedUs() || expires > TimeRange.TIME_END_MICROS)) {
+      throw invalid("expires: the time is not in the future; give a later one");
+    }
+    if (has(token, Right.ADMIN)
+        && principals.tokens().stream().noneMatch(StoredTokens::isLastingAdmin)) {
+      throw invalid(
+          "expires: no token with the right admin would remain; first create one that does not expire");
+    }
+    if (!mayWrite.test(Snapshots.WITH_LIMITED_TOKENS)) {
+      throw invalid(
+          "a member runs a release that knows no groups or expiry of tokens; upgrade all members first");
+    }
+  }
+
+  private static boolean isLastingAdmin(TokenInfo token) {
+    return has(token, Right.ADMIN) && token.getExpiresUs() == 0;
+  }
+
   /** Whether tokens would protect a cluster: its members must authenticate each other. */
   public static boolean arePossible(NodeConfig.Cluster cluster) {
     return cluster.members() == null || cluster.tls() != null;
@@ -155,7 +225,10 @@ public record StoredTokens(
     for (TokenInfo other : principals.tokens()) {
       if (other.getPrincipal().equals(token.getPrincipal())
           && !(other.getRightsList().equals(token.getRightsList())
-              && other.getNetworksList().equals(token.getNetworksList()))) {
+              && other.getNetworksList().equals(token.getNetworksList())
+              && Groups.parse(other.getGroupsList())
+                  .wanted()
+                  .equals(Groups.parse(token.getGroupsList()).wanted()))) {
         String otherwise =
             other.getConfigured() ? "change security.tokens" : "revoke token " + other.getId();
         throw ApiException.invalidField(
@@ -172,6 +245,14 @@ public record StoredTokens(
                 token.getPrincipal(),
                 token.getRightsList(),
                 token.getNetworksCount() == 0 ? "all networks" : token.getNetworksList());
+    if (token.getGroupsCount() > 0) {
+      text +=
+          "\nit reads only the stations with %s, and of those what a visitor would"
+              .formatted(String.join(", ", token.getGroupsList()));
+    }
+    if (token.getExpiresUs() != 0) {
+      text += "\nit expires at " + Timestamps.format(token.getExpiresUs());
+    }
     if (has(token, Right.READ) && settings.all(Partner.KIND).containsKey(token.getPrincipal())) {
       text += "\nthe right read is not limited to what is shared with the partner of this name";
     }
@@ -201,7 +282,7 @@ public record StoredTokens(
     if (ids.isEmpty()) {
       throw invalid(configured);
     }
-    if (all.stream().noneMatch(one -> has(one, Right.ADMIN) && !ids.contains(one.getId()))) {
+    if (all.stream().noneMatch(one -> isLastingAdmin(one) && !ids.contains(one.getId()))) {
       throw invalid("no token with the right admin would remain: first create another");
     }
     for (String id : ids) {

@@ -120,6 +120,10 @@ public enum ChangeCode implements Code {
       Severity.ERROR,
       "no access to {object}: your access is limited to {networks}",
       Remedy.of("use those, or another token", "ask an administrator for more")),
+  ACCESS_IS_OF_GROUP(
+      Severity.ERROR,
+      "no access to {object}: your access is limited to the data of a group of stations",
+      Remedy.of("use another token", "ask an administrator for more")),
   ALERT_NAME_TAKEN(
       Severity.ERROR,
       "the name '{name}' belongs to the configuration or to another user",

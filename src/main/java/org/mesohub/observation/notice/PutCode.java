@@ -87,6 +87,10 @@ public enum PutCode implements Code {
       Severity.ERROR,
       "a station was given, but the rows name several stations",
       Remedy.of("put it without --station", "clear the “Station”")),
+  ATTRIBUTES_NEED_CURATE(
+      Severity.WARNING,
+      "the attributes {names} were left out: they make groups, so they need the right curate",
+      Remedy.of("put the list with a token that has it", "ask an administrator for it")),
   LIST_IS_TRANSPOSED(
       Severity.ERROR,
       "this table has a line for each property of a station",

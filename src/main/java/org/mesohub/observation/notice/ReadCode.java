@@ -15,6 +15,7 @@ public enum ReadCode implements Code {
   // The names of a selection.
   UNKNOWN_STATION(WARNING, "station {name} is unknown; {hint}", Remedy.NONE),
   UNKNOWN_NETWORK(WARNING, "network {name} is unknown; {hint}", Remedy.NONE),
+  EMPTY_GROUP(WARNING, "no selected station has {group}; {hint}", Remedy.NONE),
   MORE_UNKNOWN(WARNING, "these names select nothing either: {names}", Remedy.NONE),
   STATION_IN_OTHER_NETWORK(
       WARNING,

@@ -3,6 +3,7 @@ package org.mesohub.query.context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,6 +47,7 @@ import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.storage.catalog.DayEntry;
 import org.mesohub.storage.scan.AsOf;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
@@ -294,21 +296,44 @@ public final class ReadContext {
 
   /** What other clusters are known to hold of the networks that the caller may see. */
   PeerStations peerStations() {
-    return new PeerStations(federation, view());
+    // They are known by network, which says too much to the reader of a group.
+    return new PeerStations(caller.scope().isOfGroup() ? null : federation, view());
   }
 
   /**
-   * Checks the names of a selection, and decides what its bare ids mean.
+   * Checks the names of a selection, and decides what its bare ids and its groups mean.
    *
    * @param asOfCommit 0 for the latest
    */
   public Future<Selected> select(Selection asked, long asOfCommit) {
-    return Futures.attempt(() -> new SelectionResolver(this, asked, asOfCommit).resolve());
+    return Futures.attempt(() -> new SelectionResolver(this, asked, asOfCommit).resolve())
+        .compose(named -> GroupResolver.resolve(this, named, asOfCommit));
+  }
+
+  /**
+   * The {@link Groups#attributes} that the caller may see of the named stations, in key order.
+   *
+   * @param asOfCommit 0 for the latest
+   */
+  public Future<Map<StationKey, Map<String, String>>> attributes(Selection named, long asOfCommit) {
+    Selection keys = named.filteredBy(null, List.of());
+    return (asOfCommit == 0 ? skippingDamage().stations(keys) : stationsAsOf(keys, asOfCommit))
+        .compose(listed ->
+            Vertx.currentContext()
+                .executeBlocking(
+                    () -> {
+                      var all = new LinkedHashMap<StationKey, Map<String, String>>();
+                      long now = nowMicros();
+                      listed.forEach(
+                          one -> all.put(one.key(), Groups.attributes(one.history(), now)));
+                      return all;
+                    },
+                    false));
   }
 
   /** The selection that {@link #select} would read with. Records nothing. */
   public Future<Selection> meaning(Selection asked) {
-    return peerStations().hasPartners()
+    return peerStations().hasPartners() || !asked.groups().isEmpty()
         ? aside(Notices.acceptingFailures()).select(asked, 0).map(Selected::selection)
         : Future.succeededFuture(asked);
   }

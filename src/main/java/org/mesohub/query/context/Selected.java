@@ -9,12 +9,14 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
 
 /**
  * A selection whose names were checked.
  *
+ * @param asked with the stations of its groups in their place
  * @param ownIds the bare ids that mean own stations although a partner may have a namesake, each
  *     with the networks to which it is confined
  * @param stations those of this cluster that it names, as they were last listed
@@ -30,8 +32,16 @@ public record Selected(
     return confine(asked);
   }
 
-  /** Confines the own ids in a selection that is derived from the one that was asked for. */
+  /** Whether a selection stands for groups without a station, of which its request has warned. */
+  public static boolean isEmptyGroup(Selection resolved) {
+    return resolved.stations().equals(GroupResolver.NOBODY);
+  }
+
+  /** Confines the groups and own ids in a selection that is derived from the one asked for. */
   public Selection confine(Selection derived) {
+    if (!derived.groups().isEmpty() && asked.groups().isEmpty()) {
+      return derived.withGroups(Groups.NONE).withStations(asked.stations());
+    }
     return ownIds.isEmpty()
         ? derived
         : derived.withStations(
@@ -39,7 +49,7 @@ public record Selected(
   }
 
   public Query confine(Query derived) {
-    return ownIds.isEmpty() ? derived : derived.selecting(confine(derived.selection()));
+    return derived.selecting(confine(derived.selection()));
   }
 
   private Stream<StationSelector> confine(StationSelector station) {

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.station.Disclosure;
 import org.mesohub.observation.station.Disclosures;
 import org.mesohub.weather.overview.OverviewRequest;
@@ -18,10 +20,11 @@ import org.mesohub.weather.overview.Withholding;
  *
  * @param disclosures names each visible network, unless it is whole
  * @param anonymous whether peers must withhold what anonymous readers may not see
+ * @param among as in {@link OverviewRequest}
  */
-record Audience(Disclosures disclosures, boolean anonymous) {
+record Audience(Disclosures disclosures, boolean anonymous, @Nullable Set<StationKey> among) {
   /** The readers who see everything. */
-  static final Audience WHOLE = new Audience(Disclosures.WHOLE, false);
+  static final Audience WHOLE = new Audience(Disclosures.WHOLE, false, null);
 
   /**
    * @param networks those of all clusters
@@ -31,14 +34,19 @@ record Audience(Disclosures disclosures, boolean anonymous) {
     return visible.size() == networks.size()
             && request.disclosures().isWhole()
             && !request.anonymous()
+            && request.among() == null
         ? WHOLE
-        : of(visible, request.disclosures(), request.anonymous());
+        : of(visible, request.disclosures(), request.anonymous(), request.among());
   }
 
-  static Audience of(Collection<String> visible, Disclosures disclosures, boolean anonymous) {
+  static Audience of(
+      Collection<String> visible,
+      Disclosures disclosures,
+      boolean anonymous,
+      @Nullable Set<StationKey> among) {
     Map<String, Disclosure> named =
         visible.stream().collect(Collectors.toMap(network -> network, disclosures::of));
-    return new Audience(new Disclosures(named, Disclosure.DEFAULT), anonymous);
+    return new Audience(new Disclosures(named, Disclosure.DEFAULT), anonymous, among);
   }
 
   boolean isWhole() {
@@ -49,16 +57,17 @@ record Audience(Disclosures disclosures, boolean anonymous) {
     return isWhole() || disclosures.byNetwork().containsKey(network);
   }
 
+  private boolean knows(StationKey station) {
+    return sees(station.network()) && (among == null || among.contains(station));
+  }
+
   Board narrow(Board all) {
     if (isWhole()) {
       return all;
     }
     var withholding = new Withholding(disclosures);
     return new Board(
-        all.stations().stream()
-            .filter(one -> sees(one.key().network()))
-            .map(withholding::of)
-            .toList(),
+        all.stations().stream().filter(one -> knows(one.key())).map(withholding::of).toList(),
         all.timeMicros(),
         all.damaged());
   }
@@ -69,7 +78,7 @@ record Audience(Disclosures disclosures, boolean anonymous) {
     }
     var withholding = new Withholding(disclosures);
     var stations = new HashMap<>(all.stations());
-    stations.keySet().removeIf(key -> !sees(key.network()));
+    stations.keySet().removeIf(key -> !knows(key));
     stations.replaceAll(
         (key, one) -> new Survey.Entry(withholding.of(one.listing()), one.cluster()));
     return new Survey(

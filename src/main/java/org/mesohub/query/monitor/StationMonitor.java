@@ -242,7 +242,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     Predicate<String> named = networks::contains;
     return health(
         new View(followed, Peers.NONE),
-        checkers.start(Audience.of(networks, Disclosures.WHOLE, false)),
+        checkers.start(Audience.of(networks, Disclosures.WHOLE, false, null)),
         named.and(copies()::isOwn));
   }
 
@@ -402,6 +402,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     Predicate<String> stored =
         name ->
             Stream.concat(view.visible(networks), ofOwners.stream().map(StationStatus::status))
+                .filter(one -> request.knows(one.key()))
                 .anyMatch(one -> one.has(name) && withholding.of(one).has(name));
     Set<String> named = request.selection().namedNetworks();
     StoredCopies copies = copies();

@@ -236,8 +236,10 @@ public record Answerer(
     return context
         .meaning(question.selection())
         .compose(meant ->
-            new MissingData(
-                    context, question.query().selecting(meant), question.derive(), result, zone)
-                .explain());
+            Selected.isEmptyGroup(meant)
+                ? Future.succeededFuture(List.of())
+                : new MissingData(
+                        context, question.query().selecting(meant), question.derive(), result, zone)
+                    .explain());
   }
 }

@@ -32,6 +32,7 @@ import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.support.concurrent.Futures;
 import org.mesohub.weather.check.Unchecked;
+import org.mesohub.weather.statistics.OverStations;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,7 +80,12 @@ public final class Gathering {
       Function<Gathering, Future<T>> withOwners,
       Supplier<Future<T>> fromRows) {
     ReadContext context = answerer.context();
-    if (context.scope() == Scope.LOCAL || resolved.asOfCommit() != 0) {
+    // Owners know neither the group of a token, nor which attributes the caller may see.
+    if (context.scope() == Scope.LOCAL
+        || resolved.asOfCommit() != 0
+        || context.caller().scope().isOfGroup()
+        || (resolved instanceof Question.Statistics statistics
+            && OverStations.isByAttribute(statistics.options().by))) {
       return fromRows.get();
     }
     return context

@@ -5,15 +5,18 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.AnswerSources;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.support.concurrent.Futures;
 import org.mesohub.weather.statistics.Assumptions;
@@ -67,14 +70,27 @@ public final class StatisticsQuery implements StatisticsAnswer {
       return plain(context, options, now);
     }
     options.units = OverStations.units(options.units);
-    return plain(context, options, now)
-        .map(query -> {
-          Supplier<OverStations> stage = () -> new OverStations(query.request(), options.by);
-          var pooled =
-              new Staged(
-                  (workers, bytes) -> stage.get(), stage.get().columns(), List.of(), options.by);
-          return new StatisticsQuery(query.plan, query.rows, query.question, pooled);
+    if (!OverStations.isByAttribute(options.by)) {
+      return plain(context, options, now)
+          .map(query ->
+              query.pooled(() -> new OverStations(query.request(), options.by), options.by));
+    }
+    return context
+        .attributes(options.selection, options.asOfCommit)
+        .map(attributes -> OverStations.pools(options.by, attributes))
+        .compose(pools -> {
+          var unlisted = new StationKey("", Groups.fold(options.by) + "=");
+          UnaryOperator<StationKey> poolOf = station -> pools.getOrDefault(station, unlisted);
+          String variant = DependentRead.hash(Stream.of(unlisted, pools));
+          return plain(context, options, now)
+              .map(query -> query.pooled(() -> new OverStations(query.request(), poolOf), variant));
         });
+  }
+
+  private StatisticsQuery pooled(Supplier<OverStations> stage, String variant) {
+    var pooled =
+        new Staged((workers, bytes) -> stage.get(), stage.get().columns(), List.of(), variant);
+    return new StatisticsQuery(plan, rows, question, pooled);
   }
 
   /** Resolves the names of the variables, which changes {@code options}. */

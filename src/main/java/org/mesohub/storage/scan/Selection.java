@@ -24,13 +24,25 @@ import org.mesohub.observation.station.StoredId;
  * @param networks networks, any of them
  * @param bbox positions: the row's own, else that of its station in a station list
  * @param where conditions on values
+ * @param groups of a client's question; no read knows them, since resolving the selection replaces
+ *     them with their stations
  */
 public record Selection(
     TimeRange range,
     List<StationSelector> stations,
     Set<String> networks,
     @Nullable BoundingBox bbox,
-    List<Condition> where) {
+    List<Condition> where,
+    Groups groups) {
+  public Selection(
+      TimeRange range,
+      List<StationSelector> stations,
+      Set<String> networks,
+      @Nullable BoundingBox bbox,
+      List<Condition> where) {
+    this(range, stations, networks, bbox, where, Groups.NONE);
+  }
+
   /** Every row. */
   public static final Selection ALL =
       new Selection(TimeRange.ALL, List.of(), Set.of(), null, List.of());
@@ -70,21 +82,26 @@ public record Selection(
             .toList(),
         networks.stream().map(names).collect(Collectors.toUnmodifiableSet()),
         bbox,
-        where);
+        where,
+        groups);
   }
 
   /** Returns a copy with other stations. */
   public Selection withStations(List<StationSelector> others) {
-    return new Selection(range, others, networks, bbox, where);
+    return new Selection(range, others, networks, bbox, where, groups);
   }
 
   /** Returns a copy with other networks. */
   public Selection withNetworks(Set<String> others) {
-    return new Selection(range, stations, others, bbox, where);
+    return new Selection(range, stations, others, bbox, where, groups);
   }
 
   public Selection withRange(TimeRange other) {
-    return new Selection(other, stations, networks, bbox, where);
+    return new Selection(other, stations, networks, bbox, where, groups);
+  }
+
+  public Selection withGroups(Groups others) {
+    return new Selection(range, stations, networks, bbox, where, others);
   }
 
   /** Returns a copy that names its ids in each Unicode form; itself if they have no other. */
@@ -154,7 +171,7 @@ public record Selection(
 
   /** The same keys with another box and other conditions. */
   public Selection filteredBy(@Nullable BoundingBox box, List<Condition> conditions) {
-    return new Selection(range, stations, networks, box, conditions);
+    return new Selection(range, stations, networks, box, conditions, groups);
   }
 
   /** Whether rows are selected by their values or positions, and not only by their keys. */

@@ -8,8 +8,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Horizon;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.Disclosures;
 import org.mesohub.observation.station.NamedStations;
@@ -31,6 +33,7 @@ import org.mesohub.storage.scan.UnitChoice;
  * @param federated whether the stations of peers are listed too
  * @param anonymous whether peers must withhold what anonymous readers may not see
  * @param disclosures what the reader gets of each network
+ * @param among the only stations that the reader may know of; null for no such limit
  */
 public record OverviewRequest(
     Selection selection,
@@ -44,7 +47,8 @@ public record OverviewRequest(
     long waitMillis,
     boolean federated,
     boolean anonymous,
-    Disclosures disclosures) {
+    Disclosures disclosures,
+    @Nullable Set<StationKey> among) {
   private static final int VARIABLES_MAX = 100;
   private static final int SEARCH_CHARS_MAX = 256;
   private static final long WAIT_MS_MAX = 600_000;
@@ -91,16 +95,25 @@ public record OverviewRequest(
   }
 
   public OverviewRequest selecting(Selection other) {
-    return with(other, anonymous, disclosures);
+    return with(other, anonymous, disclosures, among);
   }
 
   public OverviewRequest anonymously() {
-    return with(selection, true, disclosures);
+    return with(selection, true, disclosures, among);
   }
 
   /** A copy that has only what is also disclosed by {@code other}. */
   public OverviewRequest disclosing(Disclosures other) {
-    return with(selection, anonymous, disclosures.and(other));
+    return with(selection, anonymous, disclosures.and(other), among);
+  }
+
+  public OverviewRequest among(Set<StationKey> stations) {
+    return with(selection, anonymous, disclosures, stations);
+  }
+
+  /** Whether the reader may know of a station of its networks. */
+  public boolean knows(StationKey station) {
+    return among == null || among.contains(station);
   }
 
   /** A copy that lists the stations of peers too. */
@@ -117,10 +130,12 @@ public record OverviewRequest(
         waitMillis,
         true,
         anonymous,
-        disclosures);
+        disclosures,
+        among);
   }
 
-  private OverviewRequest with(Selection rows, boolean open, Disclosures disclosed) {
+  private OverviewRequest with(
+      Selection rows, boolean open, Disclosures disclosed, @Nullable Set<StationKey> known) {
     return new OverviewRequest(
         rows,
         states,
@@ -133,7 +148,8 @@ public record OverviewRequest(
         waitMillis,
         federated,
         open,
-        disclosed);
+        disclosed,
+        known);
   }
 
   /** The time to wait for the checks of some stations. */
@@ -158,6 +174,7 @@ public record OverviewRequest(
     BoundingBox box = selection.bbox();
     return station ->
         (selection.networks().isEmpty() || selection.networks().contains(station.key().network()))
+            && knows(station.key())
             && named.includes(station.key(), station.listing().history())
             && (box == null || box.contains(station.longitude(), station.latitude()))
             && (search.isBlank()

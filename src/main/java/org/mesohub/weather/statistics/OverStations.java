@@ -8,18 +8,22 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Compass;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.weather.statistics.series.Digits;
 import org.mesohub.weather.statistics.time.Every;
 
-/** Pools the statistics of the stations of each network, or of all, and counts those stations. */
+/** Pools the statistics of the stations of each network or group, or of all, and counts them. */
 public final class OverStations implements Stage {
   /** The last column of the result. */
   public static final Statistic STATIONS = new Statistic("stations", Measure.COUNT, 0);
@@ -29,13 +33,13 @@ public final class OverStations implements Stage {
 
   private final List<Statistic> pooled;
   private final boolean onlyCounts;
-  private final boolean byNetwork;
+  private final UnaryOperator<StationKey> poolOf;
   private final boolean byInstant;
   private final Comparator<Group> order;
   private final Map<Series, Map<Object, Group>> series = new LinkedHashMap<>();
   private long groups;
 
-  private record Series(String network, String variable, String unit) {}
+  private record Series(StationKey pool, String variable, String unit) {}
 
   private final class Group {
     final Pool pool;
@@ -83,7 +87,7 @@ public final class OverStations implements Stage {
       double[] values = Arrays.copyOf(pool.result(), pooled.size() + 1);
       values[pooled.size()] = stations;
       return new StatisticsRow(
-          new StationKey(of.network, ""),
+          of.pool,
           period,
           zone,
           new TimeRange(from, to),
@@ -97,16 +101,21 @@ public final class OverStations implements Stage {
 
   /** Throws {@link InvalidQueryException} for a request that cannot be pooled. */
   public OverStations(StatisticsRequest request, String by) {
+    this(request, station -> new StationKey(by.equals("network") ? station.network() : "", ""));
+  }
+
+  /**
+   * @param poolOf gives the key of the rows into which a station is pooled
+   */
+  public OverStations(StatisticsRequest request, UnaryOperator<StationKey> poolOf) {
     this.pooled = request.columns();
     this.onlyCounts = pooled.stream().allMatch(one -> one.measure() == Measure.COUNT);
-    this.byNetwork = by.equals("network");
+    this.poolOf = poolOf;
     this.byInstant = request.timing().every().unit() == Every.Unit.SECONDS;
     this.order =
         request.isNormals() || request.timing().isDailyCycle()
             ? Comparator.comparing(group -> group.period, Normals.LABEL_ORDER)
             : Comparator.comparingLong(group -> group.from);
-    StatisticsRequest.refuse(
-        !byNetwork && !by.equals("all"), "by: '" + by + "' is not station, network or all");
     StatisticsRequest.refuse(
         request.listsEmpty(), "empty: does not apply with by; the column stations shows gaps");
     Predicate<Measure> single = one -> one.pooling == Measure.Pooling.NONE;
@@ -126,6 +135,34 @@ public final class OverStations implements Stage {
     return !by.isEmpty() && !by.equals("station");
   }
 
+  public static boolean isByAttribute(String by) {
+    return isRequested(by) && !by.equals("network") && !by.equals("all");
+  }
+
+  /**
+   * The pool of each station: it has no network, and its group for a station id. Throws {@link
+   * InvalidQueryException} if there are stations, but none with the attribute.
+   *
+   * @param attributes the {@link Groups#attributes} of each station
+   */
+  public static Map<StationKey, StationKey> pools(
+      String by, Map<StationKey, Map<String, String>> attributes) {
+    String name = Groups.fold(by);
+    var spelled = new HashMap<String, StationKey>();
+    var pools = new TreeMap<StationKey, StationKey>();
+    attributes.forEach((station, all) -> {
+      String value = all.getOrDefault(name, "");
+      pools.put(
+          station,
+          spelled.computeIfAbsent(
+              Groups.fold(value), first -> new StationKey("", name + "=" + value)));
+    });
+    StatisticsRequest.refuse(
+        spelled.keySet().equals(Set.of("")),
+        "by: '" + by + "' is not station, network, all or an attribute of a selected station");
+    return pools;
+  }
+
   public List<Statistic> columns() {
     return Stream.concat(pooled.stream(), Stream.of(STATIONS)).toList();
   }
@@ -137,7 +174,7 @@ public final class OverStations implements Stage {
   }
 
   private void addSeries(SeriesResults rows) {
-    var key = new Series(byNetwork ? rows.station().network() : "", rows.variable(), rows.unit());
+    var key = new Series(poolOf.apply(rows.station()), rows.variable(), rows.unit());
     PeriodResults periods = rows.periods();
     var values = new double[periods.width()];
     Group before = null;
@@ -183,7 +220,7 @@ public final class OverStations implements Stage {
 
   private Iterator<StatisticsRow> result() {
     return series.keySet().stream()
-        .sorted(Comparator.comparing(Series::network))
+        .sorted(Comparator.comparing(Series::pool))
         .flatMap(key ->
             series.getOrDefault(key, Map.of()).values().stream()
                 .sorted(order)

@@ -133,7 +133,7 @@ public final class StatisticsOptions {
       name = "by",
       label = "GROUP",
       stats =
-          "station (the default), or network or all to aggregate over stations, each with equal weight.")
+          "station (the default), or network, all or an attribute such as county to aggregate over stations, each with equal weight.")
   public String by = "";
 
   @Declared(

@@ -9,6 +9,7 @@ import org.mesohub.api.NetworkScope;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.Principal;
 import org.mesohub.proto.v1.AddPeerRequest;
+import org.mesohub.storage.scan.Groups;
 
 class GrantHeaderTest {
   @Test
@@ -25,6 +26,15 @@ class GrantHeaderTest {
       String header = GrantHeader.write(principal);
       assertThat(GrantHeader.read(principal.name(), header)).isEqualTo(principal);
     }
+  }
+
+  @Test
+  void a_member_that_ignores_groups_finds_no_right() {
+    var scope = NetworkScope.of(Set.of("a")).inGroups(Groups.parse(List.of("grower=A, B; read")));
+    var grower = new Principal("grower", Set.of(Right.READ), scope, "3c");
+    String header = GrantHeader.write(grower);
+    assertThat(GrantHeader.read("grower", header)).isEqualTo(grower);
+    assertThat(GrantHeader.read("grower", header.replace("groups=", "later=")).rights()).isEmpty();
   }
 
   @Test

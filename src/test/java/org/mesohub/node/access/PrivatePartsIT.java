@@ -10,6 +10,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -38,6 +40,10 @@ class PrivatePartsIT {
           - {principal: farmer, token: farmer-token, rights: [read, put, delete, curate], networks: [own]}
       """;
 
+  /** A station of the public network that is not in the group of a token, and its value. */
+  private static final Pattern NOT_IN_GROUP =
+      Pattern.compile("(?i)zqnext|(?<![0-9a-f.])12\\.?9173");
+
   @TempDir static Path folder;
   private static Federation nodes;
   private static Client lab;
@@ -52,7 +58,9 @@ class PrivatePartsIT {
     String token =
         lab.ok("token create " + PrivateParts.AUTHOR + " --rights=read,put,delete,curate,admin");
     PrivateParts.putRow(lab, "own", "SHED", "1");
+    PrivateParts.putRow(lab, "home", "ZQNEXT", "12.9173");
     words = PrivateParts.plant(new Client(lab.port(), token.strip()));
+    lab.ok("station set home/" + PrivateParts.LAST_STATION + " --attribute=zqgate=zqcode");
     lab.ok("access publish home");
     hub.ok("peer join " + lab.ok("peer invite hub --share=home --allow=anonymous").strip());
     for (String station : List.of("FIRST", PrivateParts.LAST_STATION)) {
@@ -74,7 +82,7 @@ class PrivatePartsIT {
     return new OutsideRequests(at.port(), token, all);
   }
 
-  private static void assertNoMarker(OutsideRequests role) throws Exception {
+  private static void assertNoMarker(OutsideRequests role, Pattern... further) throws Exception {
     var failures = new ArrayList<String>();
     var unlisted = new HashSet<>(OutsideRequests.METHODS.keySet());
     boolean readsPublicValue = false;
@@ -83,6 +91,9 @@ class PrivatePartsIT {
       Response response = role.send(request);
       readsPublicValue |= PrivateParts.PUBLIC_VALUE.matcher(response.text()).find();
       Set<String> leaked = PrivateParts.in(response.text(), request.line());
+      Stream.of(further)
+          .filter(marker -> marker.matcher(response.text()).find())
+          .forEach(marker -> leaked.add(marker.pattern()));
       if (response.status() == OutsideRequests.HUNG) {
         failures.add(request.line() + " does not end\n");
       } else if (!leaked.isEmpty()) {
@@ -156,6 +167,14 @@ class PrivatePartsIT {
   @Order(2)
   void a_limited_token_gets_none_of_a_public_network() throws Exception {
     assertNoMarker(sender(lab, "farmer", "farmer-token"));
+  }
+
+  @Test
+  @Order(2)
+  void a_token_of_a_group_gets_none_and_no_other_station() throws Exception {
+    assertThat(lab.ok("get --network=home")).containsPattern(NOT_IN_GROUP);
+    String token = lab.ok("token create grower --rights=read --group=zqgate=zqcode --expires=1d");
+    assertNoMarker(sender(lab, "grower", token.strip()), NOT_IN_GROUP);
   }
 
   @Test

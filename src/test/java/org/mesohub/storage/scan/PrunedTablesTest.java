@@ -242,7 +242,8 @@ class PrunedTablesTest {
               0,
               List.of(),
               timeline,
-              GaugeRecord.NONE));
+              GaugeRecord.NONE,
+              Map.of()));
     }
     return new Places(sites);
   }

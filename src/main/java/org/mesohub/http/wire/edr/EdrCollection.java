@@ -12,6 +12,7 @@ import org.mesohub.http.wire.SiteIndex;
 import org.mesohub.http.wire.erddap.Dataset;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.StationPlace;
 
@@ -28,6 +29,17 @@ public record EdrCollection(
     List<Site> sites,
     Map<StationKey, List<StationPlace>> tracks) {
   private static final String ALL = "insitu-observations";
+
+  /** The same with only the stations of some groups. */
+  public EdrCollection within(Groups groups) {
+    return groups.isEmpty()
+        ? this
+        : new EdrCollection(
+            dataset,
+            columns,
+            sites.stream().filter(one -> groups.matches(one.attributes())).toList(),
+            tracks);
+  }
 
   /** The prefixes of a network's collection and of its ERDDAP dataset. */
   private static final String NETWORK = ALL + "-";

@@ -41,11 +41,11 @@ public final class EdrRequest {
 
   /** The resources below a collection, with their own options. */
   public enum Kind {
-    LOCATIONS("bbox limit"),
+    LOCATIONS("bbox limit group"),
     LOCATION("qc raw"),
-    POSITION("qc raw coords"),
-    RADIUS("qc raw coords within within-units limit"),
-    AREA("qc raw coords");
+    POSITION("qc raw coords group"),
+    RADIUS("qc raw coords within within-units limit group"),
+    AREA("qc raw coords group");
 
     private final Set<String> options;
 

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.http.wire.Percent;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Suggestions;
 
@@ -15,7 +16,16 @@ import org.mesohub.storage.scan.Suggestions;
 public final class OptionNames {
   private static final List<String> OF_TABLES =
       List.of(
-          "qc", "derive", "raw", "units", "scope", "partial", "formulaGuard", "since", "explain");
+          "qc",
+          "derive",
+          "raw",
+          "units",
+          "scope",
+          "partial",
+          "formulaGuard",
+          "since",
+          "explain",
+          "group");
 
   private static final List<String> OF_LISTS =
       Stream.concat(
@@ -41,6 +51,16 @@ public final class OptionNames {
       default ->
           throw new InvalidQueryException(name + ": '" + value + "' is neither true nor false");
     };
+  }
+
+  /** The options {@code .group} of a query. Throws {@link InvalidQueryException}. */
+  public static Groups groups(@Nullable String query) {
+    String option = ".group=";
+    return Groups.parse(
+        DapText.parts(query).stream()
+            .filter(part -> part.startsWith(option))
+            .map(part -> DapText.unquoted(part.substring(option.length()).strip()))
+            .toList());
   }
 
   /** Checks the parts of a table's query. Throws {@link InvalidQueryException}. */

@@ -111,7 +111,8 @@ public final class RowsUrl {
       case "network" -> addAnyOf("network", items(value));
       case "from" -> constraints.add("time>=" + time(name, value, zone));
       case "to" -> constraints.add("time<" + time(name, value, zone));
-      case "units", "qc", "scope", "partial", "raw", "derive" -> constraints.add("." + part);
+      case "units", "qc", "scope", "partial", "raw", "derive", "group" ->
+          constraints.add("." + part);
       default -> constraints.add(part);
     }
   }

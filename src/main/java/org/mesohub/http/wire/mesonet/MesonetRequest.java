@@ -83,6 +83,7 @@ public record MesonetRequest(
           "qc_checks",
           "raw",
           "county",
+          "group",
           "nwszone",
           "nwsfirezone",
           "cwa",
@@ -98,6 +99,7 @@ public record MesonetRequest(
       Set.of(
           "stid",
           "state",
+          "county",
           "country",
           "network",
           "bbox",

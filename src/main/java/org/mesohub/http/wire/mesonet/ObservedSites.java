@@ -106,6 +106,7 @@ public final class ObservedSites {
         rows,
         List.copyOf(variables),
         known.timeline(),
-        known.gauges());
+        known.gauges(),
+        known.attributes());
   }
 }

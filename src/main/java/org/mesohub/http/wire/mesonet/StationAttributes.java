@@ -116,7 +116,8 @@ final class StationAttributes {
       case "MNET_SHORTNAME", "SHORTNAME" -> ApiIds.shortName(site);
       case "LONGNAME" -> networkName(site);
       case "PROVIDERS" -> List.of(pair("name", networkName(site), "url", ""));
-      case "STATE" -> site.state();
+      case "STATE" -> state(site);
+      case "COUNTY" -> site.attribute("county");
       case "COUNTRY" -> site.country();
       case "TIMEZONE" -> Times.name(Times.zone(site, site));
       case "PERIOD_OF_RECORD" ->
@@ -125,7 +126,7 @@ final class StationAttributes {
       case "DISTANCE" ->
           Double.isNaN(found.miles()) ? null : Math.round(found.miles() * 100) / 100.0;
       case "RESTRICTED" -> false;
-      default -> null; // terrain height and administrative regions are not stored
+      default -> null; // terrain height and other administrative regions are not stored
     };
   }
 
@@ -135,6 +136,11 @@ final class StationAttributes {
       json.writeStringField(name, value);
       json.writeStringField(otherName, otherValue);
     };
+  }
+
+  /** The field as it was at the time of the request, or else the attribute. */
+  static String state(Site site) {
+    return site.state().isEmpty() ? site.attribute("state") : site.state();
   }
 
   static String name(Site site) {

@@ -22,6 +22,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.BoundingBox;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Selection;
 
@@ -36,7 +37,9 @@ import org.mesohub.storage.scan.Selection;
 public record StationFilter(
     Choice stations,
     Choice states,
+    Choice counties,
     Choice countries,
+    Groups groups,
     Choice networks,
     String status,
     @Nullable BoundingBox box,
@@ -49,10 +52,10 @@ public record StationFilter(
 
   /** Selectors of the original that no station list here knows about. */
   private static final List<String> UNKNOWN_REGIONS =
-      List.of("county", "nwszone", "nwsfirezone", "cwa", "gacc", "subgacc");
+      List.of("nwszone", "nwsfirezone", "cwa", "gacc", "subgacc");
 
   private static final Set<String> SELECTORS =
-      Set.of("stid", "state", "country", "network", "bbox", "radius");
+      Set.of("stid", "state", "county", "country", "group", "network", "bbox", "radius");
 
   /**
    * A circle.
@@ -68,12 +71,14 @@ public record StationFilter(
     for (String region : params.given(UNKNOWN_REGIONS)) {
       throw new InvalidQueryException(
           region
-              + ": stations here have no such region; use state, country, network, bbox or radius");
+              + ": stations here have no such region; use state, county, country, group, network, bbox or radius");
     }
     return new StationFilter(
         Choice.of(params.list("stid")),
         Choice.of(params.list("state")),
+        Choice.of(params.list("county")),
         Choice.of(params.list("country")),
+        params.groups(),
         Choice.of(params.list("network")),
         params.has("status")
             ? params.choice("status", "active", "inactive").toUpperCase(Locale.ROOT)
@@ -87,7 +92,7 @@ public record StationFilter(
   static void demandSelector(Params params) {
     Products.refuse(
         SELECTORS.stream().noneMatch(params::has),
-        "stations: select stations by stid, state, country, network, bbox or radius");
+        "stations: select stations by stid, state, county, country, group, network, bbox or radius");
   }
 
   private static @Nullable Radius radius(Params params) {
@@ -124,10 +129,20 @@ public record StationFilter(
     return (int) limit;
   }
 
+  private boolean testsAttributes() {
+    return !(states.isEmpty() && counties.isEmpty() && countries.isEmpty() && groups.isEmpty());
+  }
+
+  /** Its groups and wanted counties, for the warnings about those without a station. */
+  public Groups wantedGroups() {
+    return Groups.parse(
+        Stream.concat(groups.texts().stream(), counties.spelled().stream().map("county="::concat))
+            .toList());
+  }
+
   /** Whether rows can be selected by it without a list of stations. */
   public boolean isPlain() {
-    return states.isEmpty()
-        && countries.isEmpty()
+    return !testsAttributes()
         && stations.unwanted().isEmpty()
         && networks.isEmpty()
         && status.isEmpty()
@@ -374,8 +389,10 @@ public record StationFilter(
 
   private boolean matches(Site site) {
     return isOf(networks, site)
-        && states.has(site.state())
+        && states.has(StationAttributes.state(site))
+        && counties.has(site.attribute("county"))
         && countries.has(site.country())
+        && groups.matches(site.attributes())
         && (status.isEmpty() || status.equalsIgnoreCase(site.activity()))
         && (box == null
             || (site.hasPosition()
@@ -452,8 +469,7 @@ public record StationFilter(
   /** Whether it selects every station of its networks, or of all. */
   boolean selectsNetworks() {
     return stations.isEmpty()
-        && states.isEmpty()
-        && countries.isEmpty()
+        && !testsAttributes()
         && status.isEmpty()
         && box == null
         && radius == null;

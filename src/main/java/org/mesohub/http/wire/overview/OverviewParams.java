@@ -15,7 +15,7 @@ public final class OverviewParams {
       Set.of("station", "network", "state", "var", "variables");
   private static final Set<String> NAMES =
       Set.of(
-          ("station network bbox state search name var variables units sort offset limit wait"
+          ("station network group bbox state search name var variables units sort offset limit wait"
                   + " scope partial token formulaguard")
               .split(" ", -1));
 
@@ -41,7 +41,8 @@ public final class OverviewParams {
         1_000 * count(params, "wait", -1),
         params.get("scope").equalsIgnoreCase("all"),
         false,
-        Disclosures.WHOLE);
+        Disclosures.WHOLE,
+        null);
   }
 
   private static long count(Params params, String name, long byDefault) {

@@ -26,7 +26,7 @@ public final class StatisticsParams {
   private static final Set<String> LISTS =
       names("station network where", one -> one.isList() && one.type() == String.class);
   private static final Set<String> NAMES =
-      names("station network bbox where qc scope partial token formulaguard", any -> true);
+      names("station network group bbox where qc scope partial token formulaguard", any -> true);
 
   /** A comma between conditions, as opposed to one in a list of values. */
   private static final Pattern NEXT_CONDITION =
@@ -83,7 +83,7 @@ public final class StatisticsParams {
     return Integer.valueOf(text);
   }
 
-  /** The stations, networks, box and conditions. */
+  /** The stations, networks, groups, box and conditions. */
   public static Selection selection(Params params) {
     double[] box = params.has("bbox") ? params.numbers("bbox", "W,S,E,N", 4) : null;
     return new Selection(
@@ -93,6 +93,7 @@ public final class StatisticsParams {
         box == null ? null : new BoundingBox(box[0], box[1], box[2], box[3]),
         params.has("where")
             ? NEXT_CONDITION.splitAsStream(params.get("where")).map(WhereParser::parse).toList()
-            : List.of());
+            : List.of(),
+        params.groups());
   }
 }

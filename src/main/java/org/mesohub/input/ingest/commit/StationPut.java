@@ -1,6 +1,9 @@
 package org.mesohub.input.ingest.commit;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -9,7 +12,10 @@ import org.mesohub.api.PutOutcome;
 import org.mesohub.input.ingest.IngestLimits;
 import org.mesohub.input.ingest.station.EditWriter;
 import org.mesohub.input.ingest.station.ListDiff;
+import org.mesohub.observation.notice.PutCode;
+import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Period;
 import org.mesohub.observation.station.Stamp;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.CommitRows;
@@ -24,8 +30,40 @@ import org.mesohub.storage.store.RejectStore;
 public record StationPut(EditWriter writer, RejectStore rejects) {
 
   private static final long REJECTS_TIMEOUT_MS = 30_000;
+  private static final int NAMED_MAX = 10;
 
   public PutOutcome commit(PutInfo info, List<Edit> list) {
+    if (!info.options().keepsAttributes()) {
+      return store(info, list);
+    }
+    var names = new TreeSet<String>();
+    List<Edit> rest = list.stream().map(line -> withoutAttributes(line, names)).toList();
+    List<String> named = names.stream().limit(NAMED_MAX).toList();
+    return store(
+        names.isEmpty() ? info : info.with(List.of(PutCode.ATTRIBUTES_NEED_CURATE.of(named))),
+        rest);
+  }
+
+  /** Leaves out the attributes that can make a group, and adds their names to a set. */
+  private static Edit withoutAttributes(Edit line, Set<String> names) {
+    if (!(line.change() instanceof Change.Describe all) || all.attributes().isEmpty()) {
+      return line;
+    }
+    var kept = new HashMap<String, String>();
+    all.attributes()
+        .forEach((name, value) -> {
+          if (Period.isOfReading(name)) {
+            kept.put(name, value);
+          } else {
+            names.add(name);
+          }
+        });
+    return line.with(
+        new Change.Describe(
+            all.values(), all.cleared(), all.identifiers(), kept, all.keepsHistory()));
+  }
+
+  private PutOutcome store(PutInfo info, List<Edit> list) {
     var rejectsStored = new AtomicBoolean(info.options().dryRun() || info.firstRejects().isEmpty());
     return writer.retrying(state -> attempt(state, info, list, rejectsStored));
   }

@@ -6,7 +6,7 @@ import { keepToken, restart } from "../common/token.js";
 import { h } from "../common/words.js";
 import { call } from "../common/write.js";
 
-/** @typedef {{principal: string, rights?: string[], networks?: string[], id?: string, createdUs?: string, createdBy?: string, configured?: boolean}} Token */
+/** @typedef {{principal: string, rights?: string[], networks?: string[], groups?: string[], expiresUs?: string, id?: string, createdUs?: string, createdBy?: string, configured?: boolean}} Token */
 
 /** @type {Record<string, {rights: string[], does: string}>} */
 const ROLES = {

@@ -58,6 +58,14 @@ const entry = (name, lines, detail, ...buttons) =>
     h("div", { className: "buttons" }, buttons),
   );
 
+/** @type {(token: Token) => string[]} */
+const limitsOf = ({ groups = [], expiresUs }) => [
+  ...groups,
+  ...(expiresUs
+    ? [`until ${new Date(Number(expiresUs) / 1000).toISOString().slice(0, 16).replace("T", " ")} UTC`]
+    : []),
+];
+
 /** @type {(tokens: Token[], user: string, networks: string[], keys: import("./access.js").ConsoleKey[]) => HTMLElement} */
 function accessSection(tokens, user, networks, keys) {
   if (!user) {
@@ -78,7 +86,7 @@ function accessSection(tokens, user, networks, keys) {
       const others = tokens.filter((other) => other.principal === principal).length - 1;
       return entry(
         principal === user ? `${principal} (you)` : principal,
-        [`${roleOf(token)} · ${token.networks?.join(", ") || "all networks"}`],
+        [[roleOf(token), token.networks?.join(", ") || "all networks", ...limitsOf(token)].join(" · ")],
         configured
           ? "Set in the server's configuration file, and revoked only there"
           : `Created ${time(token.createdUs)} by ${token.createdBy}`,

@@ -69,7 +69,7 @@ const chips = ["", ...Object.keys(STATES)].map((state) =>
 const search = h("input", {
   type: "search",
   id: "stations-search",
-  placeholder: "Name or id",
+  placeholder: "Name, id or county=Story",
   ariaLabel: "Search by name or id",
   oninput: () => go({ search: search.value }, TYPING_MS),
 });
@@ -158,6 +158,9 @@ function turn(step) {
   controls.scrollIntoView();
 }
 
+/** The view as parameters of the overview. A search such as `county=Story` is a group. */
+const selected = () => (/\S\s*=\s*\S/.test(view.search) ? { ...view, search: "", group: view.search } : view);
+
 /** @param {number} [delay] */
 function showView(delay = 0) {
   for (const chip of chips) chip.ariaPressed = String(view.state.split(",").includes(chip.value));
@@ -169,7 +172,7 @@ function showView(delay = 0) {
   csv.replaceChildren(
     downloadLink(
       "Download CSV",
-      url("overview.csv", { ...view, offset: "", units, scope: "all" }).href,
+      url("overview.csv", { ...selected(), offset: "", units, scope: "all" }).href,
       "overview.csv",
     ),
   );
@@ -253,7 +256,7 @@ async function refresh() {
     order.value = view.sort || usualOrder();
     /** @type {Overview} */
     const overview = await askOverview(
-      { ...view, sort: isVisitor() ? order.value : view.sort, units, limit: PAGE_ROWS, wait: 0 },
+      { ...selected(), sort: isVisitor() ? order.value : view.sort, units, limit: PAGE_ROWS, wait: 0 },
       signal,
     );
     signal.throwIfAborted();
