@@ -17,7 +17,7 @@ import org.mesohub.storage.scan.Selection;
 
 /**
  * The stations to which a token's groups limit it. This cluster's own records decide, with all
- * their attributes, so no partner can add a station.
+ * their attributes, and it has none of a partner's network.
  *
  * @param histories by current id
  */

@@ -21,6 +21,7 @@ record AccessPageData(Web web) {
     return JsonObject.of("principal", web.access().demand(exchange.token(), Right.READ))
         .put("rights", web.access().rights(exchange.token()).stream().map(Right::toString).toList())
         .put("networks", List.copyOf(exchange.caller().scope().networks()))
+        .put("ofGroup", exchange.caller().scope().isOfGroup())
         .put(
             "partners", exchange.caller().scope().publicOnly() ? List.of() : List.copyOf(partners));
   }

@@ -2,6 +2,7 @@ package org.mesohub.node.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.mesohub.node.NodeFixture.eventually;
 
 import java.io.IOException;
@@ -345,11 +346,18 @@ class GroupsIT {
 
   @Test
   void an_expired_token_ends_its_streams_and_is_refused_with_the_time() throws Exception {
-    Client brief = token("brief --rights=read --expires=5s");
-    InputStream events = new HttpProbe(lab.port()).open("/events?&token=" + brief.token());
+    // On a busy machine the time may pass before the stream is open.
+    Map.Entry<Client, InputStream> opened = eventually("a stream", GroupsIT::openBriefly);
+    Client brief = opened.getKey();
 
-    assertThatThrownBy(events::readAllBytes).isInstanceOf(IOException.class);
+    assertThatThrownBy(opened.getValue()::readAllBytes).isInstanceOf(IOException.class);
     assertThat(brief.refused("get", "")).containsPattern("expired at \\d{4}-");
     assertThat(brief.get("/stats.csv?var=temp").status()).isEqualTo(401);
+  }
+
+  private static Map.Entry<Client, InputStream> openBriefly() {
+    Client brief = token("brief --rights=read --expires=2s");
+    var http = new HttpProbe(lab.port());
+    return Map.entry(brief, assertDoesNotThrow(() -> http.open("/events?&token=" + brief.token())));
   }
 }

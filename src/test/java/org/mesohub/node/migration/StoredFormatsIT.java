@@ -449,6 +449,22 @@ class StoredFormatsIT {
     }
   }
 
+  @Test
+  void restored_tokens_keep_their_groups_and_expiry() throws IOException {
+    unpack("75157d78");
+    try (var node = new NodeFixture(folder.resolve("empty"))) {
+      RecoveryRig.run(node, "restore", folder.resolve("limits").toString()).succeeded();
+      node.restart();
+      String ofGroup = Files.readString(folder.resolve("group.token")).strip();
+      String expired = Files.readString(folder.resolve("expired.token")).strip();
+      assertThat(RecoveryRig.run(node, "get", "--token", ofGroup).out())
+          .contains("lab,A,")
+          .doesNotContain("lab,B,");
+      assertThat(RecoveryRig.run(node, "get", "--token", expired).err())
+          .contains("expired at 2027-01-09");
+    }
+  }
+
   /** The fixtures have 3, 22 and 5 mm in three hours, and a flag that reaches into the third. */
   @ParameterizedTest
   @CsvSource({"b49ba0b8, 3.0", "2c28c77e, 8.0"})

@@ -47,8 +47,9 @@ document.getElementById("site-name")?.append(siteName);
 header.querySelector(".brand")?.classList.toggle("named", Boolean(site.name));
 header.querySelector(".brand")?.classList.toggle("signed-in", Boolean(token())); // the user's name needs the room
 
-signedIn.then(({ principal, networks }) => {
-  const isLimited = !principal && networks.length > 0; // of single public networks, which disclose neither alerts nor the cluster
+signedIn.then(({ principal, networks, ofGroup }) => {
+  // The readers of single public networks or of a group get neither alerts nor the cluster.
+  const isLimited = ofGroup || (!principal && networks.length > 0);
   for (const link of header.querySelectorAll('[href="#/attention"], [href="#/alerts"]'))
     link.toggleAttribute("hidden", isLimited);
   header.querySelector('[href="#/cluster"]')?.toggleAttribute("hidden", !may("admin"));

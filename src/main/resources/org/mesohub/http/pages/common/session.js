@@ -8,13 +8,14 @@ import { hasSignIn, uploadToken } from "./token.js";
  * @property {string} principal empty without a token
  * @property {string[]} rights all of them on a node without tokens
  * @property {string[]} networks those to which the rights are limited; empty for all
+ * @property {boolean} ofGroup whether the token reads only a group of stations
  * @property {string[]} partners the clusters whose networks are named NETWORK@CLUSTER
  */
 
 const RETRY_MS = 2000;
 
 /** @type {Session} */
-const session = { principal: "", rights: [], networks: [], partners: [] };
+const session = { principal: "", rights: [], networks: [], ofGroup: false, partners: [] };
 
 /** @type {() => Promise<Session>} */
 const load = () =>
