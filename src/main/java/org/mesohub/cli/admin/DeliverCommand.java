@@ -2,9 +2,11 @@ package org.mesohub.cli.admin;
 
 import io.vertx.grpc.common.ServiceMethod;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.api.OptionGuard;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ClientCommand;
@@ -136,10 +138,9 @@ public final class DeliverCommand extends ClientCommand {
 
   private static String content(Delivery delivery) {
     var selection = delivery.getSelection();
-    List<String> names =
-        selection.getStationsCount() > 0
-            ? selection.getStationsList()
-            : selection.getNetworksList();
+    var names = new ArrayList<>(selection.getNetworksList());
+    names.addAll(OptionGuard.unmark(selection.getStationsList()));
+    names.addAll(selection.getGroupsList());
     return (delivery.getFormat() + (delivery.getReport() ? " reports of " : " rows of "))
             .stripLeading()
         + String.join(" ", names);

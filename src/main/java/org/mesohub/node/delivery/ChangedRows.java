@@ -3,6 +3,7 @@ package org.mesohub.node.delivery;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,8 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.Ledger;
+import org.mesohub.observation.station.RecordHistory;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.storage.segment.Tombstone;
 
@@ -78,6 +81,19 @@ final class ChangedRows {
       }
     }
     return changed;
+  }
+
+  /** All rows of the stations that some edits may have moved into a group. */
+  static List<Edited> regrouped(List<Edit> edits, Groups groups) {
+    return edits.stream()
+        .filter(edit ->
+            edit.change() instanceof Change.Describe
+                && !Collections.disjoint(
+                    Groups.attributes(RecordHistory.NONE.with(edit), edit.period().fromMicros())
+                        .keySet(),
+                    groups.wanted().keySet()))
+        .map(edit -> new Edited(edit.station(), TimeRange.ALL))
+        .toList();
   }
 
   /** A value may count for another day than that of its row. */

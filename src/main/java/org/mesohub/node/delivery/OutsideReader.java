@@ -2,6 +2,7 @@ package org.mesohub.node.delivery;
 
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +23,8 @@ import org.mesohub.api.routing.Grant;
 import org.mesohub.api.routing.Ticket;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.QualifiedName;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.query.context.Notices;
@@ -31,6 +34,7 @@ import org.mesohub.query.question.Owners;
 import org.mesohub.query.question.Question;
 import org.mesohub.query.question.ReportAnswer;
 import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.support.concurrent.Futures;
 import org.mesohub.weather.report.Report;
@@ -45,6 +49,8 @@ final class OutsideReader implements AutoCloseable {
 
   private final DeliveryParts parts;
   private final Selection selection;
+  private final Notices notices = Notices.acceptingFailures();
+  private final ReadContext inside;
   private final ReadContext context;
   private final Runnable release;
   private @Nullable List<StationInfo> stations;
@@ -56,28 +62,29 @@ final class OutsideReader implements AutoCloseable {
    */
   OutsideReader(DeliveryParts parts, Selection asked) {
     this.parts = parts;
-    this.selection = parts.node().calledBy(CALLER).canonical(asked);
+    this.inside = context(parts, CALLER, notices);
+    this.selection = inside.canonical(asked);
     selection.networks().forEach(network -> requirePassable(parts.federation(), network));
     this.context =
-        context(parts, CALLER.within(NetworkScope.of(selection.networks())).asOutsider());
+        context(parts, CALLER.within(NetworkScope.of(selection.networks())).asOutsider(), notices);
     this.release = context.hold();
   }
 
-  private static ReadContext context(DeliveryParts parts, Caller caller) {
-    return ReadContext.of(
-        parts.node(), parts.federation(), caller, Duration.ZERO, Notices.acceptingFailures());
+  private static ReadContext context(DeliveryParts parts, Caller caller, Notices notices) {
+    return ReadContext.of(parts.node(), parts.federation(), caller, Duration.ZERO, notices);
   }
 
   /**
-   * The networks that a selection names, or else those in which it has stations now. A delivery
-   * keeps them, so that no later network reaches its recipient.
+   * The networks that a selection names, or else the own ones in which it has stations now. A
+   * delivery keeps them, so that no later network reaches its recipient.
    */
   static Set<String> networksOf(DeliveryParts parts, Selection asked) {
-    ReadContext inside = context(parts, CALLER);
+    ReadContext inside = context(parts, CALLER, Notices.acceptingFailures());
     Set<String> named = inside.canonical(asked).namedNetworks();
     if (named.isEmpty()) {
-      return stations(parts, inside, asked).stream()
+      return stations(parts, inside, inside, asked).stream()
           .map(one -> one.key().network())
+          .filter(network -> !QualifiedName.isQualified(network))
           .collect(Collectors.toSet());
     }
     Set<String> stored = parts.await(inside::networks);
@@ -119,19 +126,28 @@ final class OutsideReader implements AutoCloseable {
     return selection;
   }
 
+  /** The selection of some of the {@link #stations}, of which there must be one. */
+  Selection only(Collection<StationKey> some) {
+    return selection
+        .withGroups(Groups.NONE)
+        .withStations(
+            some.stream().map(key -> new StationSelector(key.network(), key.station())).toList());
+  }
+
   /** The selected stations, whatever their rows, in key order. */
   List<StationInfo> stations() {
     if (stations == null) {
-      stations = stations(parts, context, selection);
+      stations = stations(parts, inside, context, selection);
     }
     return stations;
   }
 
+  /** An administrator has chosen the groups, so they may be of private attributes. */
   private static List<StationInfo> stations(
-      DeliveryParts parts, ReadContext context, Selection asked) {
+      DeliveryParts parts, ReadContext inside, ReadContext reader, Selection asked) {
     Selection keys = asked.withRange(TimeRange.ALL).filteredBy(null, List.of());
     return parts.await(
-        () -> context.select(keys, 0).compose(found -> context.stations(found.selection())));
+        () -> inside.select(keys, 0).compose(found -> reader.stations(found.selection())));
   }
 
   /**
@@ -190,7 +206,7 @@ final class OutsideReader implements AutoCloseable {
 
   /** What the reads so far could not find. */
   List<Notice> warnings() {
-    return context.notices().warnings();
+    return notices.warnings();
   }
 
   @Override

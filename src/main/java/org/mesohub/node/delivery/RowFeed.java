@@ -22,7 +22,6 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.Notice;
@@ -35,7 +34,6 @@ import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.CommittedRows;
 import org.mesohub.storage.scan.DisclosedVersions;
-import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.segment.Tombstone;
 
@@ -92,11 +90,7 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
     if (cursor.isBetweenRounds()) {
       return Piece.none(position);
     }
-    long after = cursor.commit();
-    List<ChangedRows.Edited> edits =
-        state.edits().commit() <= after
-            ? List.of()
-            : ChangedRows.editedAfter(state.edits().ledger(), after);
+    List<ChangedRows.Edited> edits = editedAfter(state, cursor.commit());
     var rows = new Gathered(rowsMax);
     Position at = new Position(cursor, "", position.begun());
     for (Day day : days(state, reader.selection(), cursor, edits)) {
@@ -113,6 +107,20 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
       }
     }
     return piece(reader, rows, new Position(cursor.ended(), "", null), false);
+  }
+
+  private List<ChangedRows.Edited> editedAfter(CatalogueState state, long commit) {
+    if (state.edits().commit() <= commit) {
+      return List.of();
+    }
+    var edited = new ArrayList<>(ChangedRows.editedAfter(state.edits().ledger(), commit));
+    Selection selection = question.selection();
+    // Without a start, the earlier rows of a station that joins a group are not due.
+    if (!selection.groups().isEmpty()
+        && selection.range().fromMicros() > TimeRange.TIME_MIN_MICROS) {
+      edited.addAll(ChangedRows.regrouped(parts.commits().editsAfter(commit), selection.groups()));
+    }
+    return edited;
   }
 
   private Piece piece(OutsideReader reader, Gathered rows, Position after, boolean more) {
@@ -206,17 +214,9 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
     if (wanted.isEmpty()) {
       return sentUntil;
     }
-    Selection changed =
-        selection
-            .withRange(
-                wanted.values().stream()
-                    .flatMap(List::stream)
-                    .reduce(TimeRange::span)
-                    .orElseThrow())
-            .withStations(
-                wanted.keySet().stream()
-                    .map(key -> new StationSelector(key.network(), key.station()))
-                    .toList());
+    TimeRange times =
+        wanted.values().stream().flatMap(List::stream).reduce(TimeRange::span).orElseThrow();
+    Selection changed = reader.only(wanted.keySet()).withRange(times);
     int before = rows.batches.size();
     List<Column> columns =
         reader.read(question.selecting(changed), batch -> rows.add(batch, wanted));
@@ -235,12 +235,15 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
 
   @Override
   public Parcel sample(OutsideReader reader, String name, Consumer<Notice> warnings) {
-    Query query = question.query().selecting(reader.selection());
+    List<StationKey> keys = reader.stations().stream().map(StationInfo::key).toList();
     var batches = new ArrayList<ObservationBatch>();
     List<Column> columns =
-        reader.read(
-            new Question.Latest(query, question.derive(), parts.now()),
-            batch -> batches.add(batch.rows()));
+        keys.isEmpty()
+            ? List.of()
+            : reader.read(
+                new Question.Latest(
+                    question.query().selecting(reader.only(keys)), question.derive(), parts.now()),
+                batch -> batches.add(batch.rows()));
     return layout.write(name, columns, batches, reader.stations(), warnings);
   }
 

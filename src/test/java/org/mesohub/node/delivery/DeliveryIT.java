@@ -123,6 +123,27 @@ class DeliveryIT {
     assertThat(cli.refused("deliver only --test", "")).contains("no delivery 'only'");
   }
 
+  @Test
+  void a_group_of_a_private_attribute_gets_the_stations_that_join_it() throws Exception {
+    put("grouped", row("A", 0, 1), row("B", 0, 2));
+    cli.ok("station set grouped/A --attribute=grower=olsen");
+    set("olsen", "--group=grower=olsen --from=2024 -v temp");
+    assertThat(take("olsen")).containsExactly("grouped,A,2024-06-01T00:00:00Z,1");
+
+    cli.ok("station set grouped/A --attribute=grower=berg");
+    put("grouped", row("A", 1, 3), row("B", 1, 4));
+    put("later", row("C", 1, 5));
+    cli.ok("station set later/C --attribute=grower=olsen");
+    assertThat(cli.ok("deliver olsen --test")).contains("with 0 rows");
+    assertThat(take("olsen")).isEmpty();
+
+    cli.ok("put - --network=grouped", "station,latitude,longitude,grower\nB,50,8,Olsen\n");
+    assertThat(take("olsen"))
+        .containsExactly("grouped,B,2024-06-01T00:00:00Z,2", "grouped,B,2024-06-01T01:00:00Z,4");
+    assertThat(listed("olsen")).contains("rows of grouped grower=olsen");
+    cli.ok("deliver remove olsen");
+  }
+
   /** The schedule is a year, so that a round covers several steps, and a test starts it. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
