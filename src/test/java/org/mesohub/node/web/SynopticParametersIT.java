@@ -230,7 +230,7 @@ class SynopticParametersIT {
             "complete=2",
             "showemptyvars=2",
             "minmax=1",
-            "county=king",
+            "cwa=slc",
             "qc_flags=on&output=csv")) {
       SynopticResponse response = get(SERIES + "stid=asos&" + bad);
       assertThat(response.status()).as(bad).isEqualTo(400);

@@ -69,7 +69,8 @@ const chips = ["", ...Object.keys(STATES)].map((state) =>
 const search = h("input", {
   type: "search",
   id: "stations-search",
-  placeholder: "Name, id or county=Story",
+  placeholder: "Name or id",
+  title: "Also a group, such as county=Story",
   ariaLabel: "Search by name or id",
   oninput: () => go({ search: search.value }, TYPING_MS),
 });
