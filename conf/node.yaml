@@ -160,6 +160,7 @@ alerts: []
 #     or station that only a peer has.
 #   networks (unset): Only these networks.
 #   stations (unset): Only these stations, each as `ID` or `NETWORK/ID`. Aliases and former ids apply.
+#   groups (unset): Only the stations with these attributes, such as `county=Story`.
 #   webhook (unset): `https://` or `http://` URL that receives a POST. `USER:PASSWORD@` in it becomes basic authentication. Only its
 #     host is ever shown.
 #   body (json): The service behind the webhook: `json`, `slack`, `discord`, `teams`, `googlechat`, `ntfy` or `alertmanager`.

@@ -240,6 +240,15 @@ review() {
   printf '%s\n' "$header" 2024-02-01T05:00Z,4.0 | mesohub put - --network lab --station A --source late
 }
 
+# A delivery that has sent one row, and lacks a second. Its folder is removed at once.
+deliveries() {
+  mkdir /tmp/mesohub-delivered
+  printf '%s\n' 'time,air_temperature[Cel]' 2024-02-01T06:00Z,5.0 | mesohub put - --network lab --station A
+  mesohub deliver set feed --network lab --every 1d --from 2024 --column T=temp --units us --to file:/tmp/mesohub-delivered --test
+  rm -r /tmp/mesohub-delivered
+  printf '%s\n' 'time,air_temperature[Cel]' 2024-01-15T06:00Z,10.0 | mesohub put - --network lab --station A
+}
+
 # A token of a group and one that soon expires. Their secrets are in the fixture.
 limits() {
   printf '%s\n' 'station,time,air_temperature[Cel]' A,2024-02-01T06:00Z,5.0 B,2024-02-01T06:00Z,9.0 | mesohub put - --network lab
@@ -364,5 +373,8 @@ if commands | grep '^  approve ' >/dev/null; then
 fi
 if mesohub token create --help | grep -e --expires >/dev/null; then
   separate_backup limits
+fi
+if commands | grep '^  deliver ' >/dev/null; then
+  separate_backup deliveries
 fi
 pack

@@ -28,6 +28,7 @@ import org.mesohub.api.config.AlertSettings.Rule;
 import org.mesohub.api.config.AlertSettings.Webhook;
 import org.mesohub.storage.scan.Condition;
 import org.mesohub.storage.scan.ConditionProbe;
+import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.InvalidQueryException;
 
 /** Reads and renders the sections {@code alerts} and {@code mail}. */
@@ -117,7 +118,7 @@ final class AlertReader {
           .forEach(key -> item.problem(key, "applies only to a condition on values; remove it"));
     }
     if (when.equals(AlertSettings.UNDELIVERED)) {
-      List.of("networks", "stations").stream()
+      List.of("networks", "stations", "groups").stream()
           .filter(item::has)
           .forEach(key ->
               item.problem(
@@ -138,6 +139,7 @@ final class AlertReader {
             margin(item, test.condition()),
             names(item, "networks"),
             names(item, "stations"),
+            groups(item),
             item.value("scope", "auto", ValueSyntax.oneOf("auto", "local", "all")),
             webhook(item),
             item.values("mail", ADDRESS).stream().distinct().toList());
@@ -180,6 +182,15 @@ final class AlertReader {
       item.problem(key, "names none; list at least one, or remove the key to cover all");
     }
     return names;
+  }
+
+  private static Groups groups(Section item) {
+    try {
+      return Groups.parse(names(item, "groups"));
+    } catch (InvalidQueryException e) {
+      item.problem("groups", e.getMessage());
+      return Groups.NONE;
+    }
   }
 
   private static MailServer server(Section mail, Path folder) {
@@ -299,6 +310,9 @@ final class AlertReader {
     }
     if (!rule.stations().isEmpty()) {
       line(out, 2, "stations", list(rule.stations()));
+    }
+    if (!rule.groups().isEmpty()) {
+      line(out, 2, "groups", list(rule.groups().texts()));
     }
     if (!rule.scope().equals("auto")) {
       line(out, 2, "scope", rule.scope());

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.storage.scan.Condition;
+import org.mesohub.storage.scan.Groups;
 
 /**
  * The alert rules, and the server for their mail.
@@ -91,9 +92,14 @@ public record AlertSettings(
       @Nullable BigDecimal margin,
       List<String> networks,
       List<String> stations,
+      Groups groups,
       String scope,
       @Nullable Webhook webhook,
-      List<String> mail) {}
+      List<String> mail) {
+    public boolean selectsAll() {
+      return networks.isEmpty() && stations.isEmpty() && groups.isEmpty();
+    }
+  }
 
   /** The service whose form a webhook's requests have. */
   public enum Body {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.UsageException;
+import org.mesohub.api.OptionGuard;
 import org.mesohub.api.config.Units;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
@@ -91,6 +92,12 @@ public final class AlertsCommand extends ClientCommand {
     @Option(names = "--station", split = ",", paramLabel = "ID", description = "Its stations.")
     List<String> stations = new ArrayList<>();
 
+    @Option(
+        names = "--group",
+        paramLabel = "NAME=VALUE",
+        description = "Its stations by an attribute, such as county=Story.")
+    List<String> groups = new ArrayList<>();
+
     @Option(names = "--scope", paramLabel = "SCOPE", description = "local, or all with peers.")
     String scope = "";
 
@@ -124,6 +131,8 @@ public final class AlertsCommand extends ClientCommand {
           .setResolveAfter(resolveAfter)
           .addAllNetworks(networks)
           .addAllStations(stations)
+          .addAllStations(groups.isEmpty() ? List.of() : List.of(OptionGuard.LIMITS))
+          .addAllGroups(groups)
           .setScope(scope)
           .setWebhook(webhook)
           .setBody(body)

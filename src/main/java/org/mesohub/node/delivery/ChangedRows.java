@@ -18,6 +18,7 @@ import org.mesohub.observation.station.Ledger;
 import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.aggregate.RunBounds;
+import org.mesohub.storage.scan.derived.HeldValues;
 import org.mesohub.storage.segment.Tombstone;
 
 /**
@@ -127,13 +128,19 @@ final class ChangedRows {
    * The changed times of a station within a range.
    *
    * @param ids all that it has, or has had
+   * @param holds whether its values hold, so that a row joins an earlier report and fills later
+   *     ones
    */
-  List<TimeRange> of(Collection<StationKey> ids, TimeRange within) {
+  List<TimeRange> of(Collection<StationKey> ids, boolean holds, TimeRange within) {
     var ranges = new ArrayList<TimeRange>(whole ? List.of(day) : List.of());
     for (StationKey id : ids) {
       ranges.addAll(put.getOrDefault(id, List.of()));
       ranges.addAll(edited.getOrDefault(id, List.of()));
       deletions.stream().filter(one -> one.covers(id)).forEach(one -> ranges.add(one.range()));
+    }
+    if (holds) {
+      ranges.replaceAll(
+          range -> new TimeRange(range.fromMicros() - HeldValues.REPORT_MICROS, day.toMicros()));
     }
     ranges.replaceAll(range -> range.intersect(day).intersect(within));
     ranges.removeIf(TimeRange::isEmpty);

@@ -169,6 +169,7 @@ public final class Deliveries implements AutoCloseable {
       throw ApiException.invalid(
           "say what the recipient may have: give --network, --station or --group");
     }
+    selection.groups().requireCurated();
     Set<String> networks = OutsideReader.networksOf(parts, selection);
     if (networks.isEmpty()) {
       throw ApiException.invalid(

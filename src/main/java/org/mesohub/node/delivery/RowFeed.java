@@ -47,6 +47,9 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
   /** With 10 bytes a cell, a file stays below the usual limits of mail. */
   private static final int CELLS_MAX = 500_000;
 
+  /** A read that began or ended amid the lines of one report would make another row of them. */
+  private static final long HELD_MARGIN = TimeUnit.MINUTES.toMicros(1);
+
   static RowFeed of(DeliveryParts parts, Delivery delivery) {
     long seconds =
         TimeExpression.seconds(delivery.getEvery().replaceFirst("^(hour|day|week)$", "1$1"))
@@ -207,7 +210,9 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
       Set<StationKey> ids = new HashSet<>(renames.related(station.key()));
       station.keys().forEach(ids::add);
       var unsent = new TimeRange(position.sentUntil(station.key()), Long.MAX_VALUE);
-      wanted.put(station.key(), changes.of(ids, selection.range().intersect(unsent)));
+      wanted.put(
+          station.key(),
+          changes.of(ids, !station.held().isEmpty(), selection.range().intersect(unsent)));
     }
     wanted.values().removeIf(List::isEmpty);
     Map<StationKey, Long> sentUntil = position.sentUntil();
@@ -216,7 +221,10 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
     }
     TimeRange times =
         wanted.values().stream().flatMap(List::stream).reduce(TimeRange::span).orElseThrow();
-    Selection changed = reader.only(wanted.keySet()).withRange(times);
+    if (reader.stations().stream().anyMatch(one -> !one.held().isEmpty())) {
+      times = new TimeRange(times.fromMicros() - HELD_MARGIN, times.toMicros() + HELD_MARGIN);
+    }
+    Selection changed = reader.only(wanted.keySet()).withRange(times.intersect(selection.range()));
     int before = rows.batches.size();
     List<Column> columns =
         reader.read(question.selecting(changed), batch -> rows.add(batch, wanted));

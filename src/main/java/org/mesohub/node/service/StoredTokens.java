@@ -37,7 +37,6 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.notice.Notice;
-import org.mesohub.observation.station.Period;
 import org.mesohub.proto.internal.v1.TokenSetting;
 import org.mesohub.proto.v1.IssuedSecret;
 import org.mesohub.proto.v1.ListTokensRequest;
@@ -164,13 +163,7 @@ public record StoredTokens(
     if (!token.rights().equals(Set.of(Right.READ))) {
       throw invalid("rights: a token that is limited to a group only reads; give it only read");
     }
-    for (String name : groups.wanted().keySet()) {
-      if (Groups.isField(name) || Period.isOfReading(name)) {
-        throw invalid(
-            "group: whoever may put a station list can set '%s'; limit the token by another attribute"
-                .formatted(name));
-      }
-    }
+    groups.requireCurated();
     Set<String> named = node.canonical(Selection.ALL.withNetworks(token.networks())).networks();
     Set<StationKey> members =
         Blocking.await(GroupMembers.of(node, groups, named, 0), RECORDS_TIMEOUT_MS, "the records")

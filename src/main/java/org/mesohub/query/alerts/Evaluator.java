@@ -33,6 +33,7 @@ import org.mesohub.observation.station.Renames;
 import org.mesohub.proto.v1.SiteSetting;
 import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
+import org.mesohub.query.context.Selected;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.weather.overview.FederationHealth;
 import org.mesohub.weather.overview.Health;
@@ -65,6 +66,8 @@ final class Evaluator {
     }
   }
 
+  private record Members(List<?> key, Selection selection) {}
+
   private final NodeCalls calls;
 
   /** For names, versions and lists of this cluster, which have no notices. */
@@ -78,6 +81,7 @@ final class Evaluator {
 
   private final Map<String, RuleMachine> machines = new HashMap<>();
   private final Map<String, Read> reads = new HashMap<>();
+  private final Map<String, Members> members = new HashMap<>();
   private final Map<String, Evaluation> evaluations = new HashMap<>();
   private final Map<String, Set<String>> coveredNetworks = new HashMap<>();
 
@@ -92,6 +96,7 @@ final class Evaluator {
   void retain(Set<String> rules) {
     machines.keySet().retainAll(rules);
     reads.keySet().retainAll(rules);
+    members.keySet().retainAll(rules);
     evaluations.keySet().retainAll(rules);
     coveredNetworks.keySet().retainAll(rules);
   }
@@ -115,7 +120,7 @@ final class Evaluator {
       Selection selection, FederationHealth seen, List<Health> covered, List<String> unmatched) {}
 
   Coverage coverage(Rule rule, Round round) {
-    Selection asked = selection(rule);
+    Selection asked = rule.groups().isEmpty() ? selection(rule) : members(rule, round);
     Selection selection = asked.withUnicodeForms().withAllIds(round.renames());
     FederationHealth seen =
         coversPeers(rule, asked, round)
@@ -124,7 +129,25 @@ final class Evaluator {
     List<Health> covered =
         seen.stations().stream().filter(one -> selection.covers(one.station())).toList();
     List<String> unmatched = BlindSpots.unmatched(asked, covered, round.renames()::idsOf);
-    return new Coverage(selection, seen, covered, unmatched);
+    return new Coverage(
+        selection, seen, covered, Selected.isEmptyGroup(asked) ? rule.groups().texts() : unmatched);
+  }
+
+  /**
+   * The selection with the stations of its groups, which are found again after a change of the
+   * records.
+   */
+  private Selection members(Rule rule, Round round) {
+    Selection named = selection(rule).withGroups(rule.groups());
+    // A record may begin to apply with time alone.
+    List<?> key =
+        List.of(named, round.version().lists(), parts.clockMicros().getAsLong() / REREAD_MICROS);
+    Members known = members.get(rule.name());
+    if (known == null || !known.key().equals(key)) {
+      known = new Members(key, calls.await(() -> local.meaning(named)));
+      members.put(rule.name(), known);
+    }
+    return known.selection();
   }
 
   /**
@@ -263,7 +286,7 @@ final class Evaluator {
    */
   @Nullable Set<String> networks(Rule rule, AlertLedger ledger) {
     Selection selection = selection(rule);
-    if (selection.stations().isEmpty() && selection.networks().isEmpty()) {
+    if (rule.selectsAll()) {
       return null;
     }
     var networks = new HashSet<>(selection.namedNetworks());

@@ -19,6 +19,7 @@ import org.mesohub.api.Alerts.Evaluation;
 import org.mesohub.api.Alerts.RuleState;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NetworkScope;
+import org.mesohub.api.OptionGuard;
 import org.mesohub.api.config.AlertSettings;
 import org.mesohub.api.config.AlertSettings.Rule;
 import org.mesohub.observation.QualifiedName;
@@ -107,7 +108,22 @@ final class RuleSet {
 
   /** Null for a rule of the configuration, which takes precedence. */
   @Nullable AlertDefinition definition(String name) {
-    return isConfigured(name) ? null : stored.get(name);
+    AlertDefinition one = isConfigured(name) ? null : stored.get(name);
+    return one == null ? null : unmarked(one);
+  }
+
+  private static AlertDefinition unmarked(AlertDefinition one) {
+    return one.toBuilder()
+        .clearStations()
+        .addAllStations(OptionGuard.unmark(one.getStationsList()))
+        .build();
+  }
+
+  /** A leader that knows no groups must not watch all stations instead. */
+  private static AlertDefinition marked(AlertDefinition one) {
+    return one.getGroupsCount() == 0
+        ? one
+        : unmarked(one).toBuilder().addStations(OptionGuard.LIMITS).build();
   }
 
   private boolean hasOwnDestinations(String name) {
@@ -122,7 +138,7 @@ final class RuleSet {
         AlertTerms.newBuilder()
             .addAllNetworks(rule.networks())
             .addAllStations(rule.stations())
-            .setSelectsAll(rule.networks().isEmpty() && rule.stations().isEmpty())
+            .setSelectsAll(rule.selectsAll())
             .setConfigured(isConfigured(rule.name()))
             .setHasOwnDestinations(hasOwnDestinations(rule.name()));
     Condition condition = rule.condition();
@@ -147,7 +163,7 @@ final class RuleSet {
 
   Rule parse(AlertDefinition one) {
     var keys = new HashMap<String, Object>();
-    one.getAllFields().forEach((field, value) -> keys.put(field.getJsonName(), value));
+    unmarked(one).getAllFields().forEach((field, value) -> keys.put(field.getJsonName(), value));
     if (!one.getNotify().isEmpty()) {
       Rule source = active.get(one.getNotify());
       if (source == null || !hasOwnDestinations(source.name())) {
@@ -212,7 +228,7 @@ final class RuleSet {
           "a cluster stores %d rules of up to %d bytes, and %d for a curator; remove one, or shorten this"
               .formatted(STORED_MAX, RULE_BYTES_MAX, PER_CURATOR_MAX));
     }
-    return next;
+    return marked(next);
   }
 
   private String webhook(AlertDefinition asked) {

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.mesohub.observation.station.Description;
 import org.mesohub.observation.station.Description.Field;
+import org.mesohub.observation.station.Period;
 import org.mesohub.observation.station.RecordHistory;
 
 /**
@@ -75,9 +76,18 @@ public record Groups(List<String> texts, Map<String, Set<String>> wanted) {
     return Map.copyOf(all);
   }
 
-  /** Whether a folded name is that of a standard field, which any put of a list can set. */
-  public static boolean isField(String name) {
-    return FIELDS.containsKey(name);
+  /**
+   * For groups that give access. Throws {@link InvalidQueryException} if one is of an attribute
+   * that a station list sets without the right to curate.
+   */
+  public void requireCurated() {
+    for (String name : wanted.keySet()) {
+      if (FIELDS.containsKey(name) || Period.isOfReading(name)) {
+        throw new InvalidQueryException(
+            "group: whoever may put a station list can set '%s'; give access by another attribute"
+                .formatted(name));
+      }
+    }
   }
 
   public boolean isEmpty() {

@@ -219,6 +219,28 @@ class GroupsIT {
   }
 
   @Test
+  void an_alert_rule_follows_its_group() throws Exception {
+    putRows("hot", "H1=41", "H2=42");
+    lab.ok("station set hot/H1 --attribute=field=east");
+    lab.ok("alerts heat --set=temperature>35Cel --group=field=east --no-messages");
+    eventually(
+        "one alert",
+        () -> assertThat(lab.ok("alerts heat")).contains(",H1,").doesNotContain("H2", "OGDEN"));
+
+    lab.ok("station set hot/H1 --clear=field");
+    eventually(
+        "no alert",
+        () ->
+            assertThat(lab.said("alerts heat", ""))
+                .contains("field=east")
+                .doesNotContain("H1", "H2"));
+    assertThat(lab.post("/mesohub.v1.AlertService/List", "{}").text())
+        .contains("\"groups\"")
+        .doesNotContain("newer node");
+    lab.ok("alerts heat --remove");
+  }
+
+  @Test
   void the_mesonet_api_has_counties() {
     String text = lab.get("/v2/stations/metadata?state=IA&county=!story&complete=1").text();
     assertThat(ids(text)).containsExactly("OGDEN", "PERRY");

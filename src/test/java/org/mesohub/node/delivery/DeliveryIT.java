@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -142,6 +143,36 @@ class DeliveryIT {
         .containsExactly("grouped,B,2024-06-01T00:00:00Z,2", "grouped,B,2024-06-01T01:00:00Z,4");
     assertThat(listed("olsen")).contains("rows of grouped grower=olsen");
     cli.ok("deliver remove olsen");
+  }
+
+  @Test
+  void a_line_of_home_assistant_completes_its_report_and_the_later_ones() throws Exception {
+    BiConsumer<String, Integer> send =
+        (value, millis) ->
+            cli.ok(
+                "put - --network=home",
+                "%s %d000000\n"
+                    .formatted(
+                        value.replace(" ", ",station=HOUSE value="),
+                        START.toEpochMilli() + millis));
+    cli.ok(
+        "sensors set --network=home outdoor_temperature=air_temperature[Cel] outdoor_humidity=relative_humidity[%]");
+    send.accept("°C,entity_id=outdoor_temperature 10", 5_000);
+    send.accept("%,entity_id=outdoor_humidity 50", 5_100);
+    set("home", "-n home --from=2024");
+    for (int millis : new int[] {60_000, 60_400, 61_100, 120_000, 90_000, 60_900}) {
+      String entity =
+          millis % 1_000 == 0
+              ? "°C,entity_id=outdoor_temperature "
+              : "%,entity_id=outdoor_humidity ";
+      send.accept(entity + millis % 37, millis);
+      awaitSent("home");
+      assertThat(rows(files(out).values()))
+          .as("after %d ms", millis)
+          .isEqualTo(rows(List.of(cli.ok("get -f csv -n home"))));
+    }
+    assertThat(cli.ok("get -f csv -n home")).hasLineCount(6);
+    cli.ok("deliver remove home");
   }
 
   /** The schedule is a year, so that a round covers several steps, and a test starts it. */
@@ -339,6 +370,7 @@ class DeliveryIT {
       textBlock =
           """
           --every=1h --to=file:/tmp                                   | give --network, --station
+          --group=state=IA --every=1h --to=file:/tmp                  | whoever may put
           -s NONE --every=1h --to=file:/tmp                           | selects no station
           -n fixed --every=often --to=file:/tmp                       | is not a duration
           -n fixed --every=1h --to=file:out                           | the whole path

@@ -12,6 +12,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
@@ -446,6 +447,28 @@ class StoredFormatsIT {
           .succeeded();
       RecoveryRig.run(node, "aside", "--apply").succeeded();
       assertThat(RecoveryRig.run(node, "get", "-f", "csv").out()).contains("T05:00:00Z,4.0\n");
+    }
+  }
+
+  @Test
+  void a_restored_delivery_keeps_its_position() throws IOException {
+    unpack("0f15074f");
+    try (var node = new NodeFixture(folder.resolve("empty"))) {
+      RecoveryRig.run(node, "restore", folder.resolve("deliveries").toString()).succeeded();
+      node.restart();
+      assertThat(RecoveryRig.run(node, "deliver", "list").out())
+          .containsPattern(
+              "feed,paused,2027-01-09T[^,]*,1,1d,file:/tmp/mesohub-delivered,rows of lab,");
+      Path out = Files.createDirectory(folder.resolve("out"));
+      RecoveryRig.run(
+              node, ("deliver set feed -n lab --every=1d --test --to=file:" + out).split(" "))
+          .succeeded();
+      try (Stream<Path> files = Files.list(out)) {
+        assertThat(files.sorted().findFirst().orElseThrow())
+            .content()
+            .hasLineCount(2)
+            .contains("2024-01-15T06:00:00Z,10.0");
+      }
     }
   }
 

@@ -42,7 +42,7 @@ import org.mesohub.storage.scan.VariableNames;
  */
 public final class HeldValues {
   /** Home Assistant writes the entities of one report within milliseconds. */
-  static final long REPORT_MICROS = 1_000_000;
+  public static final long REPORT_MICROS = 1_000_000;
 
   /**
    * The column that a read for means has: in each report, the names of the variables that hold, and

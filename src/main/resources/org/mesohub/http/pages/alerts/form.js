@@ -170,8 +170,9 @@ export async function alertDialog(listing, units, rule) {
   const picker = stationPicker(stations);
   const replay = replayView();
   const place = [stored.stations && "stations", stored.networks && "networks"].filter(Boolean).join(" ");
+  const all = stored.groups ? `All stations with ${stored.groups.join(", ")}` : "All stations";
   const places = [
-    ["", partners.length && stored.scope !== "all" ? "All stations, without partners'" : "All stations"],
+    ["", partners.length && stored.scope !== "all" ? `${all}, without partners'` : all],
     ["networks", "Some networks"],
     ["stations", "Some stations"],
   ];

@@ -45,8 +45,12 @@ export function conditionText({ when, forS, terms = {} }) {
 
 /** @type {(rule: Rule) => string} */
 export function placeText({ definition, terms = {} }) {
-  const { networks, stations } = definition ?? terms;
-  const named = [stations && `at ${stations.join(", ")}`, networks && `in ${networks.join(", ")}`]
+  const { networks, stations, groups } = definition ?? terms;
+  const named = [
+    stations && `at ${stations.join(", ")}`,
+    networks && `in ${networks.join(", ")}`,
+    groups && `at stations with ${groups.join(", ")}`,
+  ]
     .filter(Boolean)
     .join(" ");
   return named || (definition || terms.selectsAll ? "at any of your stations" : "at selected stations");
