@@ -171,7 +171,7 @@ class DeliveryIT {
           .as("after %d ms", millis)
           .isEqualTo(rows(List.of(cli.ok("get -f csv -n home"))));
     }
-    assertThat(cli.ok("get -f csv -n home")).hasLineCount(6);
+    assertThat(cli.ok("get -f csv -n home")).hasLineCount(7);
     cli.ok("deliver remove home");
   }
 
