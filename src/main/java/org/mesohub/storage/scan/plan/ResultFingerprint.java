@@ -188,6 +188,7 @@ public final class ResultFingerprint {
     stations(selection.stations());
     sorted(selection.networks());
     sorted(selection.where().stream().map(ResultFingerprint::text).toList());
+    selection.groups().texts().forEach(this::add);
     add(query.variables().size());
     query.variables().forEach(this::add);
     add(query.units());

@@ -114,7 +114,7 @@ class ResultFingerprintTest {
   @Test
   void everythingOfAQueryIsInTheName() {
     assertThat(Query.class.getRecordComponents()).hasSize(12);
-    assertThat(Selection.class.getRecordComponents()).hasSize(5);
+    assertThat(Selection.class.getRecordComponents()).hasSize(6);
     assertThat(Condition.class.getRecordComponents()).hasSize(4);
     var world = new World(5, 5, 60, HOUR);
     Query all = Query.of(Selection.ALL);
