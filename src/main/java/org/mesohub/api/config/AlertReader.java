@@ -188,7 +188,7 @@ final class AlertReader {
     try {
       return Groups.parse(names(item, "groups"));
     } catch (InvalidQueryException e) {
-      item.problem("groups", e.getMessage());
+      item.problem("groups", String.valueOf(e.getMessage()));
       return Groups.NONE;
     }
   }

@@ -127,6 +127,8 @@ public final class DeliverCommand extends ClientCommand {
             content(delivery),
             time(one.getFailingSinceUs()),
             one.getFailure());
+        one.getWarningsList()
+            .forEach(text -> console.message("delivery " + delivery.getName() + ": " + text));
         if (list.isTable() && !one.getFailure().isEmpty()) {
           console.message("delivery " + delivery.getName() + ": " + one.getFailure());
         }

@@ -77,7 +77,8 @@ final class DeliveryOptions {
   @Option(
       names = "--station-ids",
       paramLabel = "SCHEME",
-      description = "Name stations by their identifiers of this scheme; see: station set --id.")
+      description =
+          "Send the stations that have an identifier of this scheme, under that id; see: station set --id.")
   String stationIds = "";
 
   @Option(

@@ -3,7 +3,6 @@ package org.mesohub.node.delivery;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +14,6 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.Ledger;
-import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.storage.scan.Groups;
 import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.storage.scan.derived.HeldValues;
@@ -40,7 +38,7 @@ final class ChangedRows {
   private boolean whole;
 
   /**
-   * @param deletions a revert, or the deletion of a copy, brings earlier values back
+   * @param deletions those that undo rows, and may bring earlier values back
    */
   ChangedRows(Day day, List<Edited> edits, List<Tombstone> deletions) {
     this.day = day.range();
@@ -84,15 +82,17 @@ final class ChangedRows {
     return changed;
   }
 
-  /** All rows of the stations that some edits may have moved into a group. */
-  static List<Edited> regrouped(List<Edit> edits, Groups groups) {
+  /**
+   * All rows of the stations that some edits may have moved into a group, or given an identifier.
+   */
+  static List<Edited> admitted(List<Edit> edits, Groups groups, String scheme) {
     return edits.stream()
         .filter(edit ->
-            edit.change() instanceof Change.Describe
-                && !Collections.disjoint(
-                    Groups.attributes(RecordHistory.NONE.with(edit), edit.period().fromMicros())
-                        .keySet(),
-                    groups.wanted().keySet()))
+            edit.change() instanceof Change.Describe facts
+                && (facts.identifiers().containsKey(scheme)
+                    || facts.attributes().keySet().stream()
+                        .map(Groups::fold)
+                        .anyMatch(groups.wanted()::containsKey)))
         .map(edit -> new Edited(edit.station(), TimeRange.ALL))
         .toList();
   }
@@ -100,6 +100,11 @@ final class ChangedRows {
   /** A value may count for another day than that of its row. */
   private static TimeRange widened(TimeRange days) {
     return new TimeRange(days.fromMicros() - Day.MICROS, days.toMicros() + Day.MICROS);
+  }
+
+  /** Whether rows or values may be gone. */
+  boolean hasUndoing() {
+    return !deletions.isEmpty();
   }
 
   void addAll() {

@@ -126,9 +126,10 @@ public final class Deliveries implements AutoCloseable {
               .formatted(STORED_MAX, BYTES_MAX));
     }
     Recipient recipient = Recipient.of(asked.getDestination());
-    Feed feed = Feed.of(parts, asked);
+    Feed.of(parts, asked); // refuses a wrong option before anything is read
     DeliverySetting former = all.get(name);
     Delivery delivery = complete(asked, former);
+    Feed feed = Feed.of(parts, delivery);
     var lines = new ArrayList<Notice>();
     try (OutsideReader reader = DeliveryRun.reader(parts, delivery)) {
       feed.sample(reader, name, lines::add);
@@ -162,7 +163,10 @@ public final class Deliveries implements AutoCloseable {
     return lines;
   }
 
-  /** With its networks, and with the former start of its range if it has none. */
+  /**
+   * With its networks and the columns of its headings, and with the former start of its range if it
+   * has none.
+   */
   private Delivery complete(Delivery asked, @Nullable DeliverySetting former) {
     Selection selection = DeliveryRun.selection(asked);
     if (selection.withRange(TimeRange.ALL).filteredBy(null, List.of()).equals(Selection.ALL)) {
@@ -180,6 +184,13 @@ public final class Deliveries implements AutoCloseable {
     if (former != null && from(asked).isEmpty()) {
       RangeCodec.write(
           RangeCodec.read(former.getDelivery().getSelection()), complete.getSelectionBuilder());
+    }
+    try (OutsideReader reader = DeliveryRun.reader(parts, complete.build())) {
+      complete.clearColumns();
+      asked
+          .getColumnsList()
+          .forEach(one ->
+              complete.addColumns(RecipientColumns.withHeadingResolved(one, reader::columnsOf)));
     }
     return complete.build();
   }
@@ -244,6 +255,7 @@ public final class Deliveries implements AutoCloseable {
               .setLastSuccessUs(setting.getLastSuccessUs())
               .setBacklog(backlog.count())
               .setBacklogIsLarger(backlog.isLarger())
+              .addAllWarnings(backlog.warnings())
               .setFailure(cause.getFailure())
               .setFailingSinceUs(cause.getFailingSinceUs());
         });

@@ -49,8 +49,12 @@ final class DeliveryRun implements AutoCloseable {
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssSSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** The rows or reports that a recipient lacks. */
-  record Backlog(long count, boolean isLarger) {}
+  /**
+   * The rows or reports that a recipient lacks.
+   *
+   * @param warnings name the stations that are not sent
+   */
+  record Backlog(long count, boolean isLarger, List<String> warnings) {}
 
   /** A position, and the stored setting that it continues. */
   private record Progress(DeliverySetting stored, Position position) {}
@@ -265,9 +269,11 @@ final class DeliveryRun implements AutoCloseable {
         at = piece.after();
         ends += piece.more() ? 0 : 1;
       }
-      return new Backlog(count, count >= COUNTED_MAX);
+      var warnings = new ArrayList<Notice>();
+      feed.check(reader, warnings::add);
+      return new Backlog(count, count >= COUNTED_MAX, Notice.texts(warnings));
     } catch (RuntimeException unreadable) {
-      return new Backlog(count, true);
+      return new Backlog(count, true, List.of());
     }
   }
 

@@ -49,6 +49,9 @@ interface Feed {
    */
   @Nullable Parcel sample(OutsideReader reader, String name, Consumer<Notice> warnings);
 
+  /** Names the selected stations that are not sent. */
+  default void check(OutsideReader reader, Consumer<Notice> warnings) {}
+
   /** Fails as INVALID. */
   static Feed of(DeliveryParts parts, Delivery delivery) {
     return delivery.getReport() ? ReportFeed.of(parts, delivery) : RowFeed.of(parts, delivery);

@@ -3,6 +3,7 @@ package org.mesohub.node.delivery;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,7 @@ import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.ResultDrain;
+import org.mesohub.api.StationEdits;
 import org.mesohub.api.routing.AccessRules;
 import org.mesohub.api.routing.Grant;
 import org.mesohub.api.routing.Ticket;
@@ -35,6 +37,7 @@ import org.mesohub.query.question.Question;
 import org.mesohub.query.question.ReportAnswer;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.Groups;
+import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.support.concurrent.Futures;
 import org.mesohub.weather.report.Report;
@@ -121,6 +124,16 @@ final class OutsideReader implements AutoCloseable {
     }
   }
 
+  /** The columns in which the selected stations store a heading of their files now. */
+  Set<Column> columnsOf(String heading) {
+    StationEdits records = parts.node().calledBy(CALLER).edits();
+    var columns = new HashSet<Column>();
+    stations()
+        .forEach(one ->
+            columns.addAll(parts.await(() -> records.columnsOf(one.key(), heading, parts.now()))));
+    return columns;
+  }
+
   /** With the present names of its networks. */
   Selection selection() {
     return selection;
@@ -172,6 +185,23 @@ final class OutsideReader implements AutoCloseable {
                 ResultDrain.first(result, step)
                     .andThen(done -> result.close())
                     .map(result.header().columns())));
+  }
+
+  /**
+   * As {@link #read}, at an earlier commit. It reads nothing if the history has expired, or if a
+   * station's earlier values are withheld from outsiders.
+   */
+  List<Column> readAsOf(long commit, Question.Rows question, Predicate<AnswerBatch> wantsMore) {
+    Query past = question.query().toBuilder().asOfCommit(commit).build();
+    try {
+      return read(new Question.Rows(past, question.derive()), wantsMore);
+    } catch (ApiException e) {
+      if (e.reason() == ApiException.Reason.INVALID
+          || e.reason() == ApiException.Reason.FORBIDDEN) {
+        return List.of();
+      }
+      throw e;
+    }
   }
 
   /** Null if the station has no values in the period. */

@@ -148,7 +148,10 @@ interface Recipient {
       var mail =
           new MailMessage()
               .setTo(address)
-              .setSubject("[Mesohub] " + file.name())
+              .setSubject(
+                  "[Mesohub] "
+                      + file.name().replaceFirst("_\\d{8}T\\d{9}Z.*", ": ")
+                      + file.summary())
               .setText("The attached file has " + file.summary() + ".\n")
               .setAttachment(
                   MailAttachment.create()

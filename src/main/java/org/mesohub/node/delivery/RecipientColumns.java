@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
@@ -82,6 +84,30 @@ record RecipientColumns(List<TableColumn> columns) {
     return column.kind() == ValueKind.TEXT ? column : column.withKind(ValueKind.DECIMAL);
   }
 
+  /**
+   * Replaces a source that is a heading of the stations' files with its column. Fails as INVALID if
+   * it has several.
+   *
+   * @param stored the columns of a heading
+   */
+  static String withHeadingResolved(String text, Function<String, Set<Column>> stored) {
+    String[] parts = text.split("=", 2);
+    String source = parts[parts.length - 1].strip();
+    boolean isKnown =
+        GenericWriter.KEYS.stream().anyMatch(key -> key.name().equals(source))
+            || VariableDictionary.variable(quantity(source).variable()).isPresent();
+    List<String> labels =
+        isKnown
+            ? List.of()
+            : stored.apply(source).stream().map(VariableDictionary::label).sorted().toList();
+    if (labels.size() > 1) {
+      throw ApiException.invalid(
+          "--column: the heading %s is stored in several columns; use one of %s"
+              .formatted(source, labels));
+    }
+    return labels.isEmpty() ? text : parts[0] + "=" + labels.get(0);
+  }
+
   private static Optional<Column> known(String name) {
     return VariableNames.find(VariableNames.common(name).stream().findFirst().orElse(name))
         .map(Named::column);
@@ -125,6 +151,27 @@ record RecipientColumns(List<TableColumn> columns) {
                 : own.withUnit(stored.unit()))
         .map(quantity -> new TableColumn(column.name(), Source.VALUE, quantity, ""))
         .orElse(column);
+  }
+
+  /** Fails as INVALID for a column whose variable a result has only at other heights or sensors. */
+  void requireIn(List<Column> header) {
+    for (TableColumn column : columns) {
+      Column wanted = column.quantity();
+      if (wanted == null) {
+        continue;
+      }
+      List<Column> ofVariable =
+          header.stream().filter(one -> one.variable().equals(wanted.variable())).toList();
+      if (!ofVariable.isEmpty()
+          && ofVariable.stream()
+              .noneMatch(
+                  one -> one.level().equals(wanted.level()) && one.sensor() == wanted.sensor())) {
+        throw ApiException.invalid(
+            "--column: %s would be empty, because its variable is stored at other heights or sensors; use one of %s"
+                .formatted(
+                    column.name(), ofVariable.stream().map(VariableDictionary::label).toList()));
+      }
+    }
   }
 
   /** The rows with the quantities of these columns. */

@@ -2,17 +2,20 @@ package org.mesohub.node.delivery;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.routing.PassCursor;
@@ -44,9 +47,6 @@ import org.mesohub.storage.segment.Tombstone;
  */
 record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, RowLayout layout)
     implements Feed {
-  /** With 10 bytes a cell, a file stays below the usual limits of mail. */
-  private static final int CELLS_MAX = 500_000;
-
   /** A read that began or ended amid the lines of one report would make another row of them. */
   private static final long HELD_MARGIN = TimeUnit.MINUTES.toMicros(1);
 
@@ -94,17 +94,21 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
       return Piece.none(position);
     }
     List<ChangedRows.Edited> edits = editedAfter(state, cursor.commit());
-    var rows = new Gathered(rowsMax);
-    Position at = new Position(cursor, "", position.begun());
+    var rows = new Content();
     for (Day day : days(state, reader.selection(), cursor, edits)) {
-      Position.Begun begun = at.cursor().nextDay() == day.epochDay() ? at.begun() : null;
+      Position.Begun begun = cursor.nextDay() == day.epochDay() ? position.begun() : null;
       ChangedRows changes = begun == null ? null : begun.changes();
       var start = new Position(cursor.passed(day.epochDay() - 1, 0), "", begun);
       if (changes == null) {
         changes = changes(day, reader.selection(), cursor, edits);
       }
-      Map<StationKey, Long> sentUntil = read(reader, state, changes, start, rows);
-      if (rows.isFull()) {
+      SortedMap<StationKey, List<TimeRange>> wanted = unsent(reader, state, changes, start);
+      boolean mayLoseRows = changes.hasUndoing() || question.selection().hasFilter();
+      GatheredRows.Key end = read(reader, wanted, mayLoseRows ? cursor.commit() : 0, rowsMax, rows);
+      if (end != null) {
+        Map<StationKey, Long> sentUntil = start.sentUntil();
+        wanted.headMap(end.station()).keySet().forEach(done -> sentUntil.put(done, Long.MAX_VALUE));
+        sentUntil.put(end.station(), end.micros() + 1);
         var unfinished = new Position(start.cursor(), "", new Position.Begun(sentUntil, changes));
         return piece(reader, rows, unfinished, true);
       }
@@ -118,15 +122,17 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
     }
     var edited = new ArrayList<>(ChangedRows.editedAfter(state.edits().ledger(), commit));
     Selection selection = question.selection();
-    // Without a start, the earlier rows of a station that joins a group are not due.
-    if (!selection.groups().isEmpty()
+    // Without a start, the earlier rows of a station that joins the delivery are not due.
+    if ((!selection.groups().isEmpty() || !layout.scheme().isEmpty())
         && selection.range().fromMicros() > TimeRange.TIME_MIN_MICROS) {
-      edited.addAll(ChangedRows.regrouped(parts.commits().editsAfter(commit), selection.groups()));
+      edited.addAll(
+          ChangedRows.admitted(
+              parts.commits().editsAfter(commit), selection.groups(), layout.scheme()));
     }
     return edited;
   }
 
-  private Piece piece(OutsideReader reader, Gathered rows, Position after, boolean more) {
+  private Piece piece(OutsideReader reader, Content rows, Position after, boolean more) {
     return new Piece(
         rows.count,
         after,
@@ -169,9 +175,7 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
     long after = cursor.commit();
     try (LocalCommits.Kept kept = parts.commits().keep()) {
       CatalogueState state = kept.state();
-      List<Tombstone> deletions =
-          state.tombstones().stream().filter(one -> one.commit() > after).toList();
-      var changes = new ChangedRows(day, edits, deletions);
+      var changes = new ChangedRows(day, edits, undoings(state, after));
       if (state.dayVersion(day) <= after) {
         return changes;
       }
@@ -194,56 +198,93 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
   }
 
   /**
-   * Adds the unsent rows of a day until the piece is full, and returns how far each station then
-   * is.
+   * The deletions after a commit that say that rows were wrong: those of reverts and of shifts,
+   * which come with an edit. A plain one may only save space, and must not reach a recipient's
+   * archive.
    */
-  private Map<StationKey, Long> read(
-      OutsideReader reader,
-      CatalogueState state,
-      ChangedRows changes,
-      Position position,
-      Gathered rows) {
-    Selection selection = reader.selection();
+  private static List<Tombstone> undoings(CatalogueState state, long after) {
+    List<Tombstone> later =
+        state.tombstones().stream().filter(one -> one.commit() > after).toList();
+    Set<Long> ofEdits =
+        later.isEmpty()
+            ? Set.of()
+            : state.edits().batches().stream()
+                .map(batch -> batch.stamp().commit())
+                .collect(Collectors.toSet());
+    return later.stream().filter(one -> one.retracts() || ofEdits.contains(one.commit())).toList();
+  }
+
+  /** The changed times of a day that the recipient lacks, by the present id of each station. */
+  private SortedMap<StationKey, List<TimeRange>> unsent(
+      OutsideReader reader, CatalogueState state, ChangedRows changes, Position position) {
     Renames renames = state.edits().ledger().renames();
-    var wanted = new LinkedHashMap<StationKey, List<TimeRange>>();
-    for (StationInfo station : reader.stations()) {
+    var wanted = new TreeMap<StationKey, List<TimeRange>>();
+    for (StationInfo station : layout.named(reader.stations())) {
       Set<StationKey> ids = new HashSet<>(renames.related(station.key()));
       station.keys().forEach(ids::add);
       var unsent = new TimeRange(position.sentUntil(station.key()), Long.MAX_VALUE);
       wanted.put(
           station.key(),
-          changes.of(ids, !station.held().isEmpty(), selection.range().intersect(unsent)));
+          changes.of(ids, !station.held().isEmpty(), reader.selection().range().intersect(unsent)));
     }
     wanted.values().removeIf(List::isEmpty);
-    Map<StationKey, Long> sentUntil = position.sentUntil();
+    return wanted;
+  }
+
+  /**
+   * Adds rows to a file, and returns the key at which it became full; null if all have fit.
+   *
+   * @param earlier a commit whose rows are withdrawn where they are gone now; 0 for none
+   */
+  private GatheredRows.@Nullable Key read(
+      OutsideReader reader,
+      SortedMap<StationKey, List<TimeRange>> wanted,
+      long earlier,
+      int rowsMax,
+      Content file) {
     if (wanted.isEmpty()) {
-      return sentUntil;
+      return null;
     }
     TimeRange times =
         wanted.values().stream().flatMap(List::stream).reduce(TimeRange::span).orElseThrow();
     if (reader.stations().stream().anyMatch(one -> !one.held().isEmpty())) {
       times = new TimeRange(times.fromMicros() - HELD_MARGIN, times.toMicros() + HELD_MARGIN);
     }
-    Selection changed = reader.only(wanted.keySet()).withRange(times.intersect(selection.range()));
-    int before = rows.batches.size();
-    List<Column> columns =
-        reader.read(question.selecting(changed), batch -> rows.add(batch, wanted));
-    if (rows.batches.size() > before) {
-      rows.columns.addAll(columns);
-      rows.batches
-          .subList(before, rows.batches.size())
-          .forEach(batch ->
-              IntStream.range(0, batch.rows())
-                  .forEach(row -> sentUntil.put(batch.stationAt(row), Long.MAX_VALUE)));
-      ObservationBatch last = rows.batches.getLast();
-      sentUntil.put(last.stationAt(last.rows() - 1), last.timeMicros()[last.rows() - 1] + 1);
-    }
-    return sentUntil;
+    Question.Rows changed =
+        question.selecting(
+            reader.only(wanted.keySet()).withRange(times.intersect(reader.selection().range())));
+
+    var before = new GatheredRows(wanted, rowsMax, (file.count + rowsMax) / 2);
+    List<Column> former = earlier == 0 ? List.of() : reader.readAsOf(earlier, changed, before::add);
+    GatheredRows.Key covered = before.end();
+    var present =
+        new GatheredRows(
+            covered == null ? wanted : upTo(covered, wanted), rowsMax, file.count + before.count());
+    List<Column> columns = reader.read(changed, present::add);
+    GatheredRows.Key end = present.end() == null ? covered : present.end();
+    file.add(before.withdrawnBy(present, end, layout.revisesByValue()), former);
+    file.add(present.batches(), columns);
+    return end;
+  }
+
+  private static Map<StationKey, List<TimeRange>> upTo(
+      GatheredRows.Key last, SortedMap<StationKey, List<TimeRange>> wanted) {
+    var some = new HashMap<>(wanted.headMap(last.station()));
+    var until = new TimeRange(Long.MIN_VALUE, last.micros() + 1);
+    some.put(
+        last.station(),
+        wanted.getOrDefault(last.station(), List.of()).stream().map(until::intersect).toList());
+    return some;
+  }
+
+  @Override
+  public void check(OutsideReader reader, Consumer<Notice> warnings) {
+    layout.ids(reader.stations(), warnings);
   }
 
   @Override
   public Parcel sample(OutsideReader reader, String name, Consumer<Notice> warnings) {
-    List<StationKey> keys = reader.stations().stream().map(StationInfo::key).toList();
+    List<StationKey> keys = layout.named(reader.stations()).stream().map(StationInfo::key).toList();
     var batches = new ArrayList<ObservationBatch>();
     List<Column> columns =
         keys.isEmpty()
@@ -252,43 +293,22 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
                 new Question.Latest(
                     question.query().selecting(reader.only(keys)), question.derive(), parts.now()),
                 batch -> batches.add(batch.rows()));
+    layout.requireColumnsIn(columns);
     return layout.write(name, columns, batches, reader.stations(), warnings);
   }
 
   /** The rows of one file. */
-  private static final class Gathered {
-    private final int rowsMax;
+  private static final class Content {
     private final List<ObservationBatch> batches = new ArrayList<>();
     private final Set<Column> columns = new LinkedHashSet<>();
     private int count;
-    private int width = 1;
 
-    Gathered(int rowsMax) {
-      this.rowsMax = rowsMax;
-    }
-
-    boolean isFull() {
-      return count >= Math.min(rowsMax, Math.max(1, CELLS_MAX / width));
-    }
-
-    /** Adds the wanted rows that fit, and returns whether there is room for more. */
-    boolean add(AnswerBatch batch, Map<StationKey, List<TimeRange>> wanted) {
-      ObservationBatch rows = batch.rows();
-      width = Math.max(width, rows.columns().size());
-      var picks = IntStream.builder();
-      int before = count;
-      for (int row = 0; row < rows.rows() && (count == before || !isFull()); row++) {
-        long time = rows.timeMicros()[row];
-        if (wanted.getOrDefault(rows.stationAt(row), List.of()).stream()
-            .anyMatch(range -> range.contains(time))) {
-          picks.add(row);
-          count++;
-        }
+    void add(List<ObservationBatch> rows, List<Column> header) {
+      if (!rows.isEmpty()) {
+        batches.addAll(rows);
+        columns.addAll(header);
+        count += rows.stream().mapToInt(ObservationBatch::rows).sum();
       }
-      if (count > before) {
-        batches.add(batch.gather(picks.build().toArray()).rows());
-      }
-      return !isFull();
     }
   }
 }

@@ -114,7 +114,8 @@ record RowLayout(
       shaped.forEach(batch -> writer.rows(renamed(batch, ids), out));
       writer.tail(out);
     } catch (FormatException e) {
-      throw ApiException.invalid("--format " + format + ": " + e.getMessage());
+      throw ApiException.invalid(
+          "the format " + format + " cannot hold the rows: " + e.getMessage());
     }
     writer.notes().forEach(note -> warnings.accept(Notice.warning(note)));
     if (own != null && !batches.isEmpty()) {
@@ -136,24 +137,46 @@ record RowLayout(
     return FileFormats.parcel(name, format, content, rows + (rows == 1 ? " row" : " rows"));
   }
 
+  /** Fails as INVALID for a column that names a stored variable, but none of its columns. */
+  void requireColumnsIn(List<Column> header) {
+    if (columns != null) {
+      columns.requireIn(header);
+    }
+  }
+
+  /** Whether a later row leaves the values in force that it does not mention. */
+  boolean revisesByValue() {
+    return format == OutputFormat.shef;
+  }
+
   /**
-   * The key of each station in the file. Fails if a reader of the file could not tell two apart.
+   * The stations that have an id for the recipient, which might take any other for a stranger's.
    */
-  private Map<StationKey, StationKey> ids(List<StationInfo> stations, Consumer<Notice> warnings) {
+  List<StationInfo> named(List<StationInfo> stations) {
+    return stations.stream().filter(one -> id(one).isPresent()).toList();
+  }
+
+  private Optional<String> id(StationInfo station) {
+    return scheme.isEmpty()
+        ? Optional.of(station.key().station())
+        : station.history().periods().reversed().stream()
+            .flatMap(period -> Stream.ofNullable(period.identifiers().get(scheme)))
+            .findFirst();
+  }
+
+  /** The key of each named station in the file. Fails if a reader could not tell two apart. */
+  Map<StationKey, StationKey> ids(List<StationInfo> stations, Consumer<Notice> warnings) {
     boolean hasNetwork = columns == null || columns.hasNetwork();
     var ids = new HashMap<StationKey, StationKey>();
     var holders = new HashMap<StationKey, StationKey>();
     var lacking = new ArrayList<StationKey>();
     for (StationInfo station : stations) {
       StationKey key = station.key();
-      Optional<String> identifier =
-          station.history().periods().reversed().stream()
-              .flatMap(period -> Stream.ofNullable(period.identifiers().get(scheme)))
-              .findFirst();
-      if (identifier.isEmpty() && !scheme.isEmpty()) {
+      String id = id(station).orElse(null);
+      if (id == null) {
         lacking.add(key);
+        continue;
       }
-      String id = identifier.orElse(key.station());
       ids.put(key, new StationKey(key.network(), id));
       StationKey other = holders.put(new StationKey(hasNetwork ? key.network() : "", id), key);
       if (other != null) {
@@ -163,18 +186,14 @@ record RowLayout(
       }
     }
     if (!lacking.isEmpty()) {
+      String named =
+          lacking.stream().limit(NAMED_MAX).map(String::valueOf).collect(Collectors.joining(", "));
+      String more =
+          lacking.size() > NAMED_MAX ? " and " + (lacking.size() - NAMED_MAX) + " more" : "";
       warnings.accept(
           Notice.warning(
-              "stations without an identifier %s keep their own ids: %s%s; set it with 'mesohub station set --id %1$s=ID'"
-                  .formatted(
-                      scheme,
-                      lacking.stream()
-                          .limit(NAMED_MAX)
-                          .map(String::valueOf)
-                          .collect(Collectors.joining(", ")),
-                      lacking.size() > NAMED_MAX
-                          ? " and " + (lacking.size() - NAMED_MAX) + " more"
-                          : "")));
+              "stations without an identifier %s are not sent: %s%s; set it with 'mesohub station set --id %1$s=ID'"
+                  .formatted(scheme, named, more)));
     }
     return ids;
   }
@@ -189,7 +208,9 @@ record RowLayout(
   private static Function<StationKey, RecordHistory> records(
       List<StationInfo> stations, Map<StationKey, StationKey> ids) {
     var byId = new HashMap<StationKey, StationInfo>();
-    stations.forEach(one -> byId.put(ids.getOrDefault(one.key(), one.key()), one));
+    stations.stream()
+        .filter(one -> ids.containsKey(one.key()))
+        .forEach(one -> byId.put(ids.get(one.key()), one));
     return key -> {
       StationInfo one = byId.get(key);
       return one == null

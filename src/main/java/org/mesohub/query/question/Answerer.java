@@ -236,10 +236,8 @@ public record Answerer(
     return context
         .meaning(question.selection())
         .compose(meant ->
-            Selected.isEmptyGroup(meant)
-                ? Future.succeededFuture(List.of())
-                : new MissingData(
-                        context, question.query().selecting(meant), question.derive(), result, zone)
-                    .explain());
+            new MissingData(
+                    context, question.query().selecting(meant), question.derive(), result, zone)
+                .explain());
   }
 }

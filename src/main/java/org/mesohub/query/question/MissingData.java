@@ -29,6 +29,7 @@ import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.ReadCode;
 import org.mesohub.observation.notice.Severity;
 import org.mesohub.query.context.ReadContext;
+import org.mesohub.query.context.Selected;
 import org.mesohub.query.context.UnknownNames;
 import org.mesohub.storage.scan.Condition;
 import org.mesohub.storage.scan.InvalidQueryException;
@@ -77,6 +78,9 @@ final class MissingData {
    * error.
    */
   Future<List<Notice>> explain() {
+    if (Selected.isEmptyGroup(selection)) {
+      return succeededFuture(List.of());
+    }
     List<String> networks = selection.networks().stream().sorted().toList();
     List<String> stations = selection.stations().stream().map(UnknownNames::spelling).toList();
     return inSequence(first("networks", result.absentNetworks(networks)), this::explainNetwork)

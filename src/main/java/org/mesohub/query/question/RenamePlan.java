@@ -24,6 +24,7 @@ import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Join;
 import org.mesohub.observation.station.Period;
 import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.scan.Groups;
 
 /** Finds the renames of one request that join two stations, and the periods of their rows. */
 final class RenamePlan {
@@ -83,6 +84,7 @@ final class RenamePlan {
         gauges.add(
             new GaugePair(endsFirst ? key : holder.key(), endsFirst ? holder.key() : key, both));
       }
+      warnOfGroups(source, holder);
       warnOfMove(source, holder);
       warnOfMove(holder, source);
     }
@@ -110,6 +112,25 @@ final class RenamePlan {
 
   private static boolean hasAmounts(NodeApi.StationInfo station) {
     return station.variables().contains(PlainNames.PRECIPITATION);
+  }
+
+  private void warnOfGroups(NodeApi.StationInfo one, NodeApi.StationInfo other) {
+    Map<String, String> its = Groups.attributes(one.history(), nowMicros);
+    Map<String, String> theirs = Groups.attributes(other.history(), nowMicros);
+    List<String> differing =
+        its.entrySet().stream()
+            .filter(own ->
+                !Groups.fold(theirs.getOrDefault(own.getKey(), own.getValue()))
+                    .equals(Groups.fold(own.getValue())))
+            .map(Map.Entry::getKey)
+            .sorted()
+            .toList();
+    if (!differing.isEmpty()) {
+      warnings.accept(
+          Notice.warning(
+              "the stations differ in %s, and only one value can hold; the tokens and deliveries of that group get the rows of both"
+                  .formatted(String.join(", ", differing))));
+    }
   }
 
   private void warnOfMove(NodeApi.StationInfo moved, NodeApi.StationInfo other) {

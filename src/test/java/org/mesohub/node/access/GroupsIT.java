@@ -184,6 +184,7 @@ class GroupsIT {
     assertThat(lab.run("get --group=county=Stroy", "").err())
         .startsWith(
             "mesohub: no selected station has county=Stroy; the nearest values are Story, story, Boone\n");
+    assertThat(lab.run("check --group=county=Stroy", "").err()).doesNotContain("empty group");
     assertThat(lab.run("get --group=conty=Story", "").err())
         .contains("nearest attributes are county");
     assertThat(lab.get("/v2/stations/metadata?county=Stroy").header("mesohub-warning"))
@@ -341,6 +342,15 @@ class GroupsIT {
         .contains("IN")
         .doesNotContain("OUT", "NEW");
     assertThat(lab.ok("stations -n feed")).contains("NEW", "Shed");
+
+    lab.ok(
+        "put - --network=feed --source=sold",
+        "station,latitude,longitude,customer\nIN,1,1,other\n");
+    assertThat(token("undoer --rights=read,put,delete").refused("revert --yes --source=sold", ""))
+        .contains("curate");
+    lab.ok("station set feed/OUT --attribute=customer=acme");
+    assertThat(lab.said("station rename feed/OUT IN", ""))
+        .contains("the stations differ in customer");
   }
 
   @Test

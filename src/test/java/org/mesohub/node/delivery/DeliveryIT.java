@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -175,6 +176,97 @@ class DeliveryIT {
     cli.ok("deliver remove home");
   }
 
+  @Test
+  void a_revert_and_a_shift_withdraw_what_they_take_away_and_a_deletion_does_not()
+      throws Exception {
+    put("undo", row("AAA", 0, 10), row("AAA", 1, 20));
+    set("undo", "-n undo -f shef");
+    String dew =
+        "station,time,dew_point_temperature[Cel]\nAAA,2024-06-01T00:00Z,0\nAAA,2024-06-01T05:00Z,0\n";
+    cli.ok("put - --network=undo --source=dew", dew);
+    take("undo");
+    cli.ok("revert --yes --source=dew");
+    assertThat(messages())
+        .startsWith("DH0000/TDIRZ M", "DH0500/TDIRZ M", "DH0000/TAIRZ 50.0/XRIRZ 50.0");
+
+    String shift =
+        cli.ok("shift -s undo/AAA --from=2024-06-01T01:00 --to=2024-06-01T02:00 --by=30min");
+    assertThat(messages()).contains("DH0100/TAIRZ M/XRIRZ M", "DH0130/TAIRZ 68.0/XRIRZ 50.0");
+    cli.ok("shift --withdraw=" + found("--withdraw (\\S+)", shift));
+    assertThat(messages()).contains("DH0130/TAIRZ M/XRIRZ M", "DH0100/TAIRZ 68.0/XRIRZ 50.0");
+
+    cli.ok("delete --yes -s undo/AAA --from=2024-06-01T00:00Z --to=2024-06-01T00:30Z");
+    assertThat(messages()).isEmpty();
+    cli.ok("deliver remove undo");
+  }
+
+  /** The SHEF messages of 1 June since the last call, from their times on. */
+  private List<String> messages() throws Exception {
+    awaitSent("undo");
+    String text = String.join("", files(out).values());
+    take("undo");
+    return text.lines().map(line -> line.replace(".AR AAA 20240601 Z ", "")).toList();
+  }
+
+  @Test
+  void a_large_revert_and_a_flag_withdraw_the_rows_that_met_a_condition() throws Exception {
+    set("warm", "-n warm --where=temp>15Cel");
+    putSeconds(30_000, 20);
+    String commit = found("(?m)^(\\d+),", cli.ok("commits --limit=1 -f csv"));
+    awaitSent("warm");
+    putSeconds(12_000, 25);
+    cli.ok(
+        "flag -s warm/S1 -v temp --as=bad --reason=sun --from=2024-06-01T00:00 --to=2024-06-01T00:10");
+    awaitSent("warm");
+    cli.ok("revert --yes --commit=" + commit);
+    awaitSent("warm");
+
+    var received = rows(files(out).values());
+    received.values().removeIf(Map::isEmpty);
+    var expected = rows(List.of(cli.ok("get -f csv -n warm --where=temp>15Cel")));
+    assertThat(expected).hasSize(12_000 - 600);
+    assertThat(received.equals(expected)).as("%d rows were received", received.size()).isTrue();
+    assertThat(files(out).values()).allMatch(file -> file.lines().count() <= 20_001);
+    cli.ok("deliver remove warm");
+  }
+
+  private static void putSeconds(int count, int celsius) {
+    put(
+        "warm",
+        IntStream.range(0, count)
+            .mapToObj(
+                n -> "S%d,%s,%d,%d\n".formatted(n % 3, START.plusSeconds(n / 3), celsius, celsius))
+            .toArray(String[]::new));
+  }
+
+  @Test
+  void a_column_may_be_named_by_its_heading_and_is_refused_if_it_cannot_be_filled()
+      throws Exception {
+    cli.ok(
+        "put - --network=soil --station=A",
+        "time,soil_temperature[Cel]@-0.1\n2024-06-01T00:00Z,7\n");
+    cli.ok(
+        "put - --network=soil --zone=UTC",
+        """
+        "TOA5","B","CR1000","1","OS","CPU:a.CR1","1","Hourly"
+        "TIMESTAMP","RECORD","AirTC_Avg"
+        "TS","RN","Deg C"
+        "","","Avg"
+        "2024-06-01 01:00:00",0,21.5
+        "2024-06-01 02:00:00",1,22.5
+        """);
+
+    assertThat(
+            cli.refused(
+                "deliver set soil -n soil --every=1h --column=TS=soil_temperature --to=file:" + out,
+                ""))
+        .contains("TS would be empty", "soil_temperature[Cel]@-0.1");
+    set("soil", "-s soil/B --from=2024 --column=T=AirTC_Avg");
+    assertThat(take("soil"))
+        .containsExactly("B,2024-06-01T01:00:00Z,21.5", "B,2024-06-01T02:00:00Z,22.5");
+    cli.ok("deliver remove soil");
+  }
+
   /** The schedule is a year, so that a round covers several steps, and a test starts it. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
@@ -198,7 +290,10 @@ class DeliveryIT {
       if (listed(name).matches("[^,]*,ok,[^,]*,0,.*")) {
         var expected = rows(List.of(cli.ok("get -f csv --from=2024-06-01T12:00 -n " + name)));
         var received = rows(files(out).values());
-        assertThat(received).as("seed %d, step %d", seed, step).containsAllEntriesOf(expected);
+        received
+            .entrySet()
+            .removeIf(row -> row.getValue().isEmpty() && !expected.containsKey(row.getKey()));
+        assertThat(received).as("seed %d, step %d", seed, step).isEqualTo(expected);
         assertThat(received.keySet()).allMatch(key -> key.get(2).compareTo("2024-06-01T12") >= 0);
       }
     }
@@ -300,24 +395,28 @@ class DeliveryIT {
         "station,time,air_temperature[Cel],indoor_temperature[Cel],pond[m],gate[m],lwe_thickness_of_precipitation_amount[mm]/3600s\n";
     cli.ok("put - --network=own", wide + "A,2024-06-01T00:00Z,10,21.5,7.25,1234,25.4\n");
     cli.ok("put - --network=own", "station,time,air_temperature[degF]\nB,2024-06-03T00:00Z,41\n");
+    cli.ok("put - --network=own", "station,time,air_temperature[Cel]\nC,2024-06-03T00:00Z,3\n");
     cli.ok("station set own/A --id=nws=AAAU1");
+    cli.ok("station set own/B --id=nws=BBBU1");
     cli.ok("access show own pond");
 
     assertThat(
             set(
                 "own",
                 "-n own --from=2024 --station-ids=nws --units=us --zone=-07:00 --column=ID=station,AT=time,T=temp,RAIN=rain_1h,LEVEL=pond,RH=humidity"))
-        .contains(
-            "without an identifier nws keep their own ids: own/B", "the column RH has no value");
+        .contains("without an identifier nws are not sent: own/C", "the column RH has no value");
     awaitSent("own");
     assertThat(files(out).values())
         .containsExactly(
             """
             ID,AT,T,RAIN,LEVEL,RH
             AAAU1,2024-05-31T17:00:00-07:00,50.0,1.0,7.25,
-            B,2024-06-02T17:00:00-07:00,41.0,,,
+            BBBU1,2024-06-02T17:00:00-07:00,41.0,,,
             """);
     take("own");
+    assertThat(cli.said("deliver list", "")).contains("are not sent: own/C");
+    cli.ok("station set own/C --id=nws=CCCU1");
+    assertThat(take("own")).containsExactly("CCCU1,2024-06-02T17:00:00-07:00,37.4,,,");
     assertThat(set("own", "-s own/B -f json --column=T=temp --test"))
         .contains("continues where it was");
     assertThat(files(out).values())
@@ -379,7 +478,7 @@ class DeliveryIT {
           -n fixed --every=1h --to=http://me:SECRET@local{host/       | not valid
           -n fixed --every=1h --to=mailto:a@localhost,b@localhost     | one address
           -n fixed --every=1h --to=file:/tmp --header=A:SECRET        | only to HTTP
-          -n fixed --every=1h --to=file:/tmp -f mesowest              | --format mesowest
+          -n fixed --every=1h --to=file:/tmp -f mesowest              | the format mesowest
           -n fixed --every=1h --to=file:/tmp -f wis2box --units=us    | fixed columns
           -n fixed --every=1h --to=file:/tmp --column=T=temprature    | temprature
           -n fixed --every=1h --to=file:/tmp --report                 | month or year

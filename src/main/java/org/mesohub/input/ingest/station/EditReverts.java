@@ -14,6 +14,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.Ledger;
+import org.mesohub.observation.station.Period;
 import org.mesohub.observation.station.Stamp;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.CommitRows;
@@ -116,7 +117,7 @@ public record EditReverts(EditWriter writer) {
           Reason.INVALID,
           "it made an earlier rename a join; withdraw that rename instead");
     }
-    if (!request.curates() && !concernOnlyLists(state, stamps)) {
+    if (!request.curates() && !concernOnlyPlainLists(state, stamps)) {
       throw refusal(
           request, Reason.FORBIDDEN, "it needs the right 'curate'; use a token that has it");
     }
@@ -160,8 +161,11 @@ public record EditReverts(EditWriter writer) {
         inForce.size());
   }
 
-  /** Whether the batches are all station lists, or direct or indirect reverts of station lists. */
-  private static boolean concernOnlyLists(CatalogueState state, Set<Stamp> stamps) {
+  /**
+   * Whether the batches are all station lists, or direct or indirect reverts of station lists, and
+   * set no attribute that makes a group.
+   */
+  private boolean concernOnlyPlainLists(CatalogueState state, Set<Stamp> stamps) {
     Set<String> ids =
         stamps.stream().map(Stamp::batch).collect(Collectors.toCollection(HashSet::new));
     List<Edit> inline = state.edits().ledger().all();
@@ -171,12 +175,19 @@ public record EditReverts(EditWriter writer) {
         ids.add(one.batch());
       }
     }
-    return state.edits().batches().stream()
-        .filter(batch -> ids.contains(batch.stamp().batch()) && !batch.stamp().isOfList())
-        .allMatch(batch ->
-            batch.pages().isEmpty()
-                && batch.inline().stream()
-                    .allMatch(edit -> edit.change() instanceof Change.Withdraw));
+    boolean makesGroups =
+        writer.ledger(state, stamp -> ids.contains(stamp.batch())).all().stream()
+            .anyMatch(edit ->
+                ids.contains(edit.stamp().batch())
+                    && edit.change() instanceof Change.Describe facts
+                    && !facts.attributes().keySet().stream().allMatch(Period::isOfReading));
+    return !makesGroups
+        && state.edits().batches().stream()
+            .filter(batch -> ids.contains(batch.stamp().batch()) && !batch.stamp().isOfList())
+            .allMatch(batch ->
+                batch.pages().isEmpty()
+                    && batch.inline().stream()
+                        .allMatch(edit -> edit.change() instanceof Change.Withdraw));
   }
 
   /** Maps each reverted batch's commit to the commit of the withdrawal in force. */

@@ -226,6 +226,7 @@ function readerSection(networks = [], partners = [], peers) {
  * @property {boolean} [backlogIsLarger]
  * @property {string} [failure]
  * @property {string} [failingSinceUs]
+ * @property {string[]} [warnings]
  */
 
 /** @type {(name: string) => Promise<unknown>} */
@@ -237,7 +238,8 @@ const tryDelivery = (name) =>
   });
 
 /** @type {(status: DeliveryStatus) => HTMLElement} */
-function deliveryEntry({ delivery, state, lastSuccessUs, backlog = "0", backlogIsLarger, failure, failingSinceUs }) {
+function deliveryEntry(status) {
+  const { delivery, state, lastSuccessUs, backlog = "0", backlogIsLarger, failure, failingSinceUs } = status;
   const { name, every, report, selection, destination } = delivery;
   const content = report ? "Reports" : "Rows";
   const since = Number(failingSinceUs) ? ` since ${time(failingSinceUs)}` : "";
@@ -247,6 +249,7 @@ function deliveryEntry({ delivery, state, lastSuccessUs, backlog = "0", backlogI
       `${content} of ${selection.networks.join(", ")}, every ${every}, to ${destination?.url ?? "no destination"}`,
       `${content} waiting: ${backlogIsLarger ? "at least " : ""}${Number(backlog).toLocaleString("en")}`,
       ...(failure ? [`Stopped${since}: ${failure}`] : []),
+      ...(status.warnings ?? []),
     ],
     Number(lastSuccessUs) ? `Last sent ${time(lastSuccessUs)}` : "Nothing was sent yet",
     state !== "paused" && button("Try now", () => tryDelivery(name)),
