@@ -37,8 +37,12 @@ final class DeliveryRun implements AutoCloseable {
    */
   private static final int ROWS_MIN = 100;
 
-  /** A backlog is counted up to so many rows or reports. */
+  private static final int DAYS_MAX = 1_000;
+
+  /** A backlog is counted up to so many rows or reports, or until a file would have more days. */
   private static final int COUNTED_MAX = 100_000;
+
+  private static final int COUNTED_DAYS_MAX = 50;
 
   /** Before the first round on this node, when the last success tells which slot is done. */
   private static final long NO_SLOT = Long.MIN_VALUE;
@@ -165,7 +169,7 @@ final class DeliveryRun implements AutoCloseable {
     Feed.Piece piece;
     Parcel file;
     try (OutsideReader reader = reader(parts, first.getDelivery())) {
-      piece = feed().next(reader, before.position, rowsMax);
+      piece = feed().next(reader, before.position, rowsMax, DAYS_MAX);
       file = piece.content().apply(fileName);
     }
     if (file != null) {
@@ -263,15 +267,18 @@ final class DeliveryRun implements AutoCloseable {
       Feed feed = Feed.of(parts, delivery);
       Position at = from;
       // The round in progress, then one with the commits that have followed it.
-      for (int ends = at.cursor().isBetweenRounds() ? 1 : 0; ends < 2 && count < COUNTED_MAX; ) {
-        Feed.Piece piece = feed.next(reader, at, ROWS_MAX);
+      int rounds = at.cursor().isBetweenRounds() ? 1 : 2;
+      boolean isCut = false;
+      while (rounds > 0 && !isCut) {
+        Feed.Piece piece = feed.next(reader, at, ROWS_MAX, COUNTED_DAYS_MAX);
         count += piece.count();
         at = piece.after();
-        ends += piece.more() ? 0 : 1;
+        rounds -= piece.more() ? 0 : 1;
+        isCut = piece.more() && (at.begun() == null || count >= COUNTED_MAX);
       }
       var warnings = new ArrayList<Notice>();
       feed.check(reader, warnings::add);
-      return new Backlog(count, count >= COUNTED_MAX, Notice.texts(warnings));
+      return new Backlog(count, isCut, Notice.texts(warnings));
     } catch (RuntimeException unreadable) {
       return new Backlog(count, true, List.of());
     }

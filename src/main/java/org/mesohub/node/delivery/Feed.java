@@ -39,8 +39,9 @@ interface Feed {
    * Continues a round, or begins one with all that the recipient lacks.
    *
    * @param rowsMax of a file
+   * @param daysMax of a file, each of which takes a read
    */
-  Piece next(OutsideReader reader, Position position, int rowsMax);
+  Piece next(OutsideReader reader, Position position, int rowsMax, int daysMax);
 
   /**
    * A file of the latest rows or report, which the recipient may have already.

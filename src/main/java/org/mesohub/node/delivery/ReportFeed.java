@@ -96,7 +96,7 @@ record ReportFeed(DeliveryParts parts, Delivery delivery, boolean ofYears, Outpu
   }
 
   @Override
-  public Piece next(OutsideReader reader, Position position, int rowsMax) {
+  public Piece next(OutsideReader reader, Position position, int rowsMax, int daysMax) {
     Position at = position;
     LocalDate period = LocalDate.parse(position.nextReport() + (ofYears ? "-01-01" : "-01"));
     while (period.isBefore(open())) {

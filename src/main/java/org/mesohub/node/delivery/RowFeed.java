@@ -83,7 +83,7 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
   }
 
   @Override
-  public Piece next(OutsideReader reader, Position position, int rowsMax) {
+  public Piece next(OutsideReader reader, Position position, int rowsMax, int daysMax) {
     // The reader's snapshot is taken at its first read, so it has at least these commits.
     CatalogueState state = parts.commits().now();
     PassCursor cursor = position.cursor();
@@ -95,10 +95,14 @@ record RowFeed(DeliveryParts parts, Question.Rows question, long everyMicros, Ro
     }
     List<ChangedRows.Edited> edits = editedAfter(state, cursor.commit());
     var rows = new Content();
+    int daysLeft = daysMax;
     for (Day day : days(state, reader.selection(), cursor, edits)) {
       Position.Begun begun = cursor.nextDay() == day.epochDay() ? position.begun() : null;
       ChangedRows changes = begun == null ? null : begun.changes();
       var start = new Position(cursor.passed(day.epochDay() - 1, 0), "", begun);
+      if (daysLeft-- == 0) {
+        return piece(reader, rows, start, true);
+      }
       if (changes == null) {
         changes = changes(day, reader.selection(), cursor, edits);
       }

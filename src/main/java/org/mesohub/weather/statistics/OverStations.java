@@ -102,6 +102,7 @@ public final class OverStations implements Stage {
   /** Throws {@link InvalidQueryException} for a request that cannot be pooled. */
   public OverStations(StatisticsRequest request, String by) {
     this(request, station -> new StationKey(by.equals("network") ? station.network() : "", ""));
+    StatisticsRequest.refuse(isByAttribute(by), "by: '" + by + "' is not station, network or all");
   }
 
   /**

@@ -267,6 +267,26 @@ class DeliveryIT {
     cli.ok("deliver remove soil");
   }
 
+  @Test
+  void a_backlog_of_many_days_is_counted_in_part_and_sent_whole() throws Exception {
+    put(
+        "years",
+        IntStream.range(0, 1_100)
+            .mapToObj(day -> row("A", 12 - 24 * day, day % 30))
+            .toArray(String[]::new));
+    Path folder = out.resolve("later");
+    cli.ok("deliver set years -n years --every=1s --from=2000 --to=file:" + folder);
+    assertThat(listed("years")).contains(",50+,");
+
+    Files.createDirectory(folder);
+    awaitSent("years");
+    assertThat(files(folder).values().stream().map(file -> file.lines().count() - 1))
+        .containsExactly(1_000L, 100L);
+    assertThat(rows(files(folder).values()))
+        .isEqualTo(rows(List.of(cli.ok("get -f csv -n years"))));
+    cli.ok("deliver remove years");
+  }
+
   /** The schedule is a year, so that a round covers several steps, and a test starts it. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
