@@ -151,7 +151,7 @@ http:
 # The alert rules: `[{name: frost, when: "air_temperature < 0 Cel", mail: [ops@example.org]}]`.
 alerts: []
 #   name (required): Id of the alert rule and of its state.
-#   when (required): A condition as for `--where`, perhaps with a window such as `in 1h`; or `silent`, or `suspect`.
+#   when (required): A condition as for `--where`, perhaps with a window such as `in 1h`; or `silent`, `suspect` or `undelivered`.
 #   for (unset): How long the condition must last before the alert fires: up to 30d.
 #   margin (unset): Distance from the threshold that resolves an alert at once, in the condition's unit. Unset: 1 K, 2 hPa, 10 % or
 #     0.5 V, and for other quantities a quarter of the threshold.

@@ -246,12 +246,12 @@ public final class Deliveries implements AutoCloseable {
                   ? run.backlog()
                   : DeliveryRun.backlog(
                       parts, setting.getDelivery(), Position.of(setting, state.commit()));
+          String activeState = stopped.containsKey(name) ? "failing" : "ok";
           DeliverySetting cause = stopped.getOrDefault(name, setting);
           response
               .addDeliveriesBuilder()
               .setDelivery(withoutSecrets(setting.getDelivery()))
-              .setState(
-                  !active.contains(name) ? "paused" : stopped.containsKey(name) ? "failing" : "ok")
+              .setState(active.contains(name) ? activeState : "paused")
               .setLastSuccessUs(setting.getLastSuccessUs())
               .setBacklog(backlog.count())
               .setBacklogIsLarger(backlog.isLarger())

@@ -3,9 +3,12 @@ package org.mesohub.node.delivery;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.access.NetworkDescriptions;
@@ -33,6 +36,8 @@ public record DeliveryParts(
     Supplier<Transport> transport,
     Path data,
     LongSupplier clockMicros) {
+  /** Longer than the largest file may take to be sent. */
+  private static final int WAIT_MINUTES = 15;
 
   Settings settings() {
     return new Settings(catalogue);
@@ -44,8 +49,14 @@ public record DeliveryParts(
 
   /** Makes a call on the context, blocks until it ends, and throws its failure. */
   <T extends @Nullable Object> T await(Supplier<Future<T>> call) {
-    return Future.<T>future(
-            end -> context.runOnContext(started -> Futures.attempt(call).onComplete(end)))
-        .await();
+    try {
+      return Future.<T>future(
+              end -> context.runOnContext(started -> Futures.attempt(call).onComplete(end)))
+          .await(WAIT_MINUTES, TimeUnit.MINUTES);
+    } catch (TimeoutException e) {
+      throw ApiException.unavailable(
+          "a read or a transfer has not ended within %d minutes; it is tried again"
+              .formatted(WAIT_MINUTES));
+    }
   }
 }

@@ -75,6 +75,7 @@ class PeoplePageIT {
       new Client(farm.port(), "")
           .refused(
               "deliver set nws -n hills,town --every=1h --from=2024 --test --to=file:" + out, "");
+      new Client(farm.port(), "").ok("alerts feeds --set=undelivered --for=1s --no-messages");
       try (User owner = open(farm)) {
         owner
             .sees(
@@ -84,6 +85,10 @@ class PeoplePageIT {
                 "Nothing was sent yet")
             .look("deliveries");
         owner.browser().assertAccessible();
+        owner
+            .follow("Alerts")
+            .sees("of any delivery", "Firing at the delivery nws.")
+            .follow("People");
         Files.createDirectory(out);
         owner
             .press("Try now")

@@ -185,7 +185,7 @@ export function storedCondition({ definition, terms, forS = 0 }) {
   const lasting = terms ? [lastingField(when === "silent", Number(forS))] : [];
   const span = (/** @type {Values} */ values) => values.silence ?? values.lasting ?? definition.for;
   if (!terms?.comparison) {
-    const test = ["silent", "suspect"].includes(when)
+    const test = ["silent", "suspect", "undelivered"].includes(when)
       ? h("p", {}, conditionText({ when }))
       : { name: "when", label: "Condition", value: when, required: true };
     return { fields: [test, ...lasting], read: (values) => ({ when: values.when ?? when, for: span(values) }) };

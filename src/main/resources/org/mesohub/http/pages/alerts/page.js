@@ -16,6 +16,9 @@ import { call } from "../common/write.js";
 
 const REFRESH_MS = 5000;
 const STATIONS_MAX = 10;
+
+/** The network under which the node lists the alerts of deliveries. */
+const DELIVERY = "(delivery)";
 const NAMES_PER_REQUEST = 100;
 const NAMES_TIMEOUT_MS = 2000;
 
@@ -59,14 +62,17 @@ async function remove(rule) {
     whileLate(list, refresh());
 }
 
+/** @type {(one: any) => HTMLElement | string} An alert is of a station, a delivery or a cluster. */
+function firingName(one) {
+  if (one.network === DELIVERY) return `the delivery ${one.station}`;
+  return one.station ? stationLink(one) : `cluster ${one.cluster} (no response)`;
+}
+
 /** @type {(rule: Rule) => HTMLElement} */
 function firingLine({ firing, stations = [] }) {
   /** @type {any[]} */
   const shown = stations.slice(0, STATIONS_MAX);
-  const names = shown.flatMap((one, i) => [
-    i ? ", " : "",
-    one.station ? stationLink(one) : `cluster ${one.cluster} (no response)`,
-  ]);
+  const names = shown.flatMap((one, i) => [i ? ", " : "", firingName(one)]);
   return h("p", {}, "Firing at ", names, firing > shown.length && ` and ${count(firing - shown.length)} more`, ".");
 }
 
@@ -117,7 +123,9 @@ function entry(rule, problems) {
 /** @param {Rule[]} rules their firing stations get names; one whose name cannot be loaded keeps only its id */
 async function addNames(rules) {
   const key = (/** @type {any} */ { network, station }) => `${network}/${station}`;
-  const shown = rules.flatMap(({ stations = [] }) => stations.slice(0, STATIONS_MAX)).filter(({ station }) => station);
+  const shown = rules
+    .flatMap(({ stations = [] }) => stations.slice(0, STATIONS_MAX))
+    .filter(({ network, station }) => station && network !== DELIVERY);
   const station = [...new Set(shown.map(key))]
     .filter((one) => !stationNames.has(one))
     .slice(0, NAMES_PER_REQUEST)

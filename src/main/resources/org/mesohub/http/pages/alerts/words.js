@@ -15,7 +15,7 @@ export const COMPARISONS = {
 };
 
 /** @type {Record<string, string>} */
-const STATE_TESTS = { silent: "No reports", suspect: "A suspect sensor" };
+const STATE_TESTS = { silent: "No reports", suspect: "A suspect sensor", undelivered: "A failure" };
 
 /** @type {(seconds: number) => string} Not rounded. */
 export function duration(seconds) {
@@ -44,7 +44,8 @@ export function conditionText({ when, forS, terms = {} }) {
 }
 
 /** @type {(rule: Rule) => string} */
-export function placeText({ definition, terms = {} }) {
+export function placeText({ when, definition, terms = {} }) {
+  if (when === "undelivered") return "of any delivery";
   const { networks, stations, groups } = definition ?? terms;
   const named = [
     stations && `at ${stations.join(", ")}`,
