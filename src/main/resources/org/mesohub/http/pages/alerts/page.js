@@ -6,6 +6,7 @@ import { formDialog } from "../common/form.js";
 import { whileLate } from "../common/late.js";
 import { argumentOf, noticeText, sentence } from "../common/notices.js";
 import { askOverview } from "../common/overview-request.js";
+import { optional } from "../common/read-warnings.js";
 import { may, signedIn } from "../common/session.js";
 import { stateBadge } from "../common/states.js";
 import { emptyState, note, replaceContent } from "../common/widgets.js";
@@ -131,7 +132,11 @@ async function addNames(rules) {
     .slice(0, NAMES_PER_REQUEST)
     .join();
   const overview = station
-    ? await askOverview({ station, wait: 0 }, AbortSignal.timeout(NAMES_TIMEOUT_MS)).catch(() => null)
+    ? await optional(
+        "The names of the stations",
+        askOverview({ station, wait: 0 }, AbortSignal.timeout(NAMES_TIMEOUT_MS)),
+        null,
+      )
     : null;
   for (const row of overview?.stations ?? []) stationNames.set(key(row), row.name);
   for (const one of shown) one.name = stationNames.get(key(one));

@@ -6,6 +6,7 @@ import { DORMANT_DAYS, attentionItems, keyOf, zoneOf } from "./items.js";
 import { EQUIPMENT_CHECKS } from "../map/field.js";
 import { markArrived, markLate } from "../common/late.js";
 import { sentence } from "../common/notices.js";
+import { optional } from "../common/read-warnings.js";
 import { may, networks, partnerOf, signedIn } from "../common/session.js";
 import { STATES, stateBadge } from "../common/states.js";
 import { maintenanceDialog, retireDialog } from "../station/forms.js";
@@ -179,7 +180,7 @@ async function refresh() {
     failure.textContent = `${sentence(message)}${rendered && " The list may be outdated."}`;
     markArrived(content);
   };
-  timer = window.setTimeout(() => fail("this node has not responded yet"), TIMEOUT_MS);
+  timer = window.setTimeout(() => fail("the server has not responded yet"), TIMEOUT_MS);
   try {
     const [result] = await Promise.all([attentionItems(view, signal), signedIn]);
     signal.throwIfAborted();
@@ -216,9 +217,7 @@ export function show(page, shown) {
   rendered = saved.textContent = "";
   content.replaceChildren();
   markLate(content);
-  networks()
-    .catch(() => [])
-    .then(offerNetworks); // the list reports a node that does not respond
+  optional("The list of networks", networks(), []).then(offerNetworks);
   isShown = true;
   schedule(0);
 }

@@ -2,9 +2,10 @@
 
 import { address } from "../begin.js";
 import { STATIONS_MAX, keysIn } from "./address.js";
-import { colourAt, nameOf, swatch } from "./lines.js";
+import { colourAt, swatch } from "./lines.js";
 import { TOTALS, TOTAL_DAYS_MIN } from "./totals.js";
 import { whileLate } from "../common/late.js";
+import { nameOf } from "../common/names.js";
 import { searchBox } from "../common/search.js";
 import { periodControls } from "../station/controls.js";
 import { isEnglish } from "../common/units.js";

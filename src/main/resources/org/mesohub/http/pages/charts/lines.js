@@ -1,11 +1,12 @@
-/** What the views of the Charts page share: names, colours and the table of key figures. */
+/** What the views of the Charts page share: colours and the table of key figures. */
 
 import { stationAddress } from "../station/summary.js";
+import { nameOf } from "../common/names.js";
 import { h } from "../common/words.js";
 
 /** @typedef {import("../common/search.js").Station} Station */
 /** @typedef {import("../station/view.js").Context} Context */
-/** @typedef {{elements: HTMLElement[], sensors?: Record<string, string>, base?: string, cap?: string}} Rendered With the sensors to offer, and the base in use. */
+/** @typedef {import("../station/view.js").Rendered & {sensors?: Record<string, string>, base?: string, cap?: string}} Rendered With the sensors to offer, and the base in use. */
 /**
  * @typedef {object} View One variable over the range of a context.
  * @property {string[]} inputs a station needs one of these stored variables
@@ -18,13 +19,6 @@ const COLOURS = 8;
 
 /** @type {(position: number) => string} */
 export const colourAt = (position) => `--series-${(position % COLOURS) + 1}`;
-
-/** @type {(station: Station, all: Station[]) => string} Its name, made unique among the stations. */
-export function nameOf(station, all) {
-  const short = (/** @type {Station} */ { name, id }) => name || id;
-  const isShared = all.some((other) => other.key !== station.key && short(other) === short(station));
-  return isShared ? `${station.name} ${station.key}`.trim() : short(station);
-}
 
 /** @type {(colour: string) => HTMLElement} */
 export const swatch = (colour) =>

@@ -1,7 +1,9 @@
 /** A stored variable at several stations: reports over a short range, aggregates over a long one. */
 
 import { chart, periodPoints } from "../plot/chart.js";
-import { colourAt, figureTable, memoized, nameOf } from "./lines.js";
+import { colourAt, figureTable, memoized } from "./lines.js";
+import { periodColumns, reportColumn } from "../plot/columns.js";
+import { nameOf } from "../common/names.js";
 import { formatTarget, measurand, periodSpans, rowSpans } from "../plot/marks.js";
 import { plotted } from "../plot/meteogram.js";
 import { resolution } from "../common/range.js";
@@ -36,6 +38,7 @@ import { number, unit, variable } from "../common/words.js";
  * @property {Pick<Trace, "points">} trace
  * @property {import("../plot/marks.js").Span[]} spans
  * @property {Period[]} [periods]
+ * @property {() => import("../plot/sheet.js").Column[]} columns
  */
 /** @typedef {Quantity & Values} Line One interval, level and sensor of a station. */
 /** @typedef {Line & {colour: string, dashed: boolean}} Drawn */
@@ -77,6 +80,7 @@ export async function linesOf(station, id, context, reportsOf) {
         station,
         trace: plotted(series, column, context.range),
         spans: rowSpans(series, column, ""),
+        columns: () => [reportColumn(station, series, column, context)],
       }));
   }
   const names = [id, ...dailyExtremes(id, station.variables)].join();
@@ -84,23 +88,35 @@ export async function linesOf(station, id, context, reportsOf) {
     ...deriving(station, id),
     var: names,
     every,
-    stat: isAmount(id) ? "sum,count" : "min,mean,max,count",
+    stat: [...statisticsOf(id), "count"].join(),
   });
   return [...bySeries(rows)]
     .filter(([name]) => isSeriesOf(name, id))
-    .map(([name, periods]) => ({
-      ...quantityOf(name, id),
-      station,
-      periods,
-      unit: periods[0].unit,
-      stored: {
-        count: sum(periods.map(({ stat }) => stat.count ?? 0)),
-        first: periods[0].start,
-        last: periods[periods.length - 1].end,
-      },
-      trace: { points: periodPoints(periods, ({ stat }) => stat[drawnStatistic(id)[0]], context.range) },
-      spans: periodSpans(periods, measurand(station, quantityOf(name, id), periods[0].unit), context),
-    }));
+    .map(([name, periods]) => {
+      const sensor = quantityOf(name, id);
+      const spans = periodSpans(periods, measurand(station, sensor, periods[0].unit), context);
+      const { statistics: figures, coverage } = periodColumns(station, periods, context);
+      return {
+        ...sensor,
+        station,
+        periods,
+        unit: periods[0].unit,
+        stored: {
+          count: sum(periods.map(({ stat }) => stat.count ?? 0)),
+          first: periods[0].start,
+          last: periods[periods.length - 1].end,
+        },
+        trace: { points: periodPoints(periods, ({ stat }) => stat[drawnStatistic(id)[0]], context.range) },
+        spans,
+        columns: () => [...figures(columnLabel(sensor), statisticsOf(id)), coverage(columnLabel(sensor), spans)],
+      };
+    });
+}
+
+/** @type {(id: string) => string[]} Those that describe a period. */
+function statisticsOf(id) {
+  if (isAmount(id)) return ["sum"];
+  return isDirection(id) ? ["mean"] : ["min", "mean", "max"];
 }
 
 /** @type {(id: string) => string[]} The statistic that stands for a period, and its label. */
@@ -286,6 +302,7 @@ export function measuredView(id, context) {
     return {
       sensors:
         sensor || all.some((own) => own.length > 1) ? { "": "Main sensor", ...sensors, all: "All sensors" } : undefined,
+      sheet: { rows: resolution(context.range) ?? "time", columns: lines.flatMap((line) => line.columns()) },
       elements: [
         ...charts,
         figureTable([...headings, "Coverage"], rows.flat(), context),

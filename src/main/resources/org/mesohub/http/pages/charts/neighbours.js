@@ -1,7 +1,7 @@
 /** Finds the nearest stations that have values to compare. */
 
 import { askPartial } from "../common/ask.js";
-import { nameOf } from "./lines.js";
+import { nameOf } from "../common/names.js";
 import { lookUp, sitedAt } from "../common/search.js";
 import { iso } from "../common/time.js";
 import { isEnglish } from "../common/units.js";

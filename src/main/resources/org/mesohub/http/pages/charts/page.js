@@ -1,14 +1,15 @@
 /** The Charts page: one variable or total at several stations. */
 
 import { Refused, showPartial } from "../common/ask.js";
-import { address } from "../begin.js";
+import { USUAL, address } from "../begin.js";
 import { STATIONS_MAX, chartsAddress, keyList, keysIn, markedPeriod } from "./address.js";
 import { chartControls } from "./controls.js";
 import { measuredView } from "./measured.js";
 import { neighbours } from "./neighbours.js";
-import { rainView } from "./rain.js";
+import { GAUGES, rainView } from "./rain.js";
 import { TOTALS, seasonRange, totalsView } from "./totals.js";
-import { listEdits } from "../common/edits.js";
+import { editsToMark } from "../common/edits.js";
+import { exportSection } from "../plot/export.js";
 import { whileLate } from "../common/late.js";
 import { formatTarget, parseTarget } from "../plot/marks.js";
 import { dragHint } from "../plot/meteogram.js";
@@ -16,12 +17,12 @@ import { noticeText } from "../common/notices.js";
 import { PeriodEditor } from "../plot/period-form.js";
 import { latestReport, requestedRange, resolution, wholeDays } from "../common/range.js";
 import { sitedAt } from "../common/search.js";
-import { PRECIPITATION, numericVariables, withDays } from "../common/series.js";
+import { PRECIPITATION, SITE_VARIABLES, numericVariables, withDays } from "../common/series.js";
 import { NotFound, findStation } from "../station/find.js";
 import { isPrecipitation, isSeriesOf, quantityOf } from "../common/statistics.js";
 import { DAY, chosenZone, iso, periodText, stationZone } from "../common/time.js";
 import { emptyState, errorMessage, note, replaceContent } from "../common/widgets.js";
-import { h } from "../common/words.js";
+import { VARIABLES, h, variable } from "../common/words.js";
 
 /** @typedef {import("../common/search.js").Station} Station */
 /** @typedef {import("../station/view.js").Context} Context */
@@ -62,23 +63,26 @@ async function findStations(list, signal) {
   return { stations, omitted };
 }
 
-/** @type {(stored: string[]) => string} */
+/** @type {(stored: string[]) => string} The most usual one that the stations have. */
 const firstVariable = (stored) =>
-  ["air_temperature", "air_temperature_maximum"].find((id) => stored.includes(id)) ?? "air_temperature";
+  [USUAL.variable, "air_temperature_maximum", ...Object.keys(VARIABLES), ...GAUGES].find((id) => stored.includes(id)) ??
+  stored.find((id) => !SITE_VARIABLES.includes(id)) ??
+  USUAL.variable;
 
 /**
  * The variable and sensor of a link, which may name a counter, a series of /stats or the target of a rule.
- * @type {(name: string, stations: Station[]) => State}
+ * @type {(linked: string, stations: Station[]) => State}
  */
-function subject(name, stations) {
+function subject(linked, stations) {
   const stored = stations.flatMap(({ variables }) => variables);
+  const name = linked && linked !== USUAL.variable ? linked : firstVariable(stored);
   if (isPrecipitation(name) || name === "precipitation") return { variable: PRECIPITATION };
-  if (stored.includes(name)) return {};
+  if (stored.includes(name)) return { variable: name };
   const id = stored.find((one) => isSeriesOf(name, one));
-  const { variable, level, sensor } = id ? quantityOf(name, id) : parseTarget(name || firstVariable(stored));
+  const { variable: plain, level, sensor } = id ? quantityOf(name, id) : parseTarget(name);
   return level || sensor
-    ? { variable, sensor: formatTarget({ variable: "", level: level ?? "", sensor: sensor ?? 0 }) }
-    : { variable };
+    ? { variable: plain, sensor: formatTarget({ variable: "", level: level ?? "", sensor: sensor ?? 0 }) }
+    : { variable: plain };
 }
 
 /** @type {(state: State, stations: Station[], zone: Context["zone"]) => Context["range"]} Hours end at the newest report of any station. */
@@ -165,7 +169,7 @@ async function update(shown, signal) {
     await Promise.all(stations.map((station) => withDays(station, state, signal))),
     signal,
   );
-  const [edits, ids] = await Promise.all([listEdits(stations, signal).catch(() => null), numericVariables(context)]);
+  const [edits, ids] = await Promise.all([editsToMark(stations, signal), numericVariables(context)]);
   signal.throwIfAborted();
   context.edits = edits;
   controls.showChoices(
@@ -176,7 +180,14 @@ async function update(shown, signal) {
   signal.throwIfAborted();
   controls.showDetails(rendered, state.sensor);
   showPartial("charts-page", [...(search?.peers ?? []), ...context.peers]);
-  return [...rendered.elements, footnote(context)];
+  const { sheet } = rendered;
+  const source = {
+    subject: (TOTALS.get(state.variable)?.label ?? variable(state.variable)).toLowerCase(),
+    render: (/** @type {Context} */ own) => viewOf(own).render(),
+    address: chartsAddress,
+    sheet,
+  };
+  return [...rendered.elements, footnote(context), ...(sheet?.columns.length ? [exportSection(source, context)] : [])];
 }
 
 /** @param {State} shown */

@@ -1,12 +1,14 @@
 /** Rain at several stations, as the amounts that /stats makes of any kind of gauge. */
 
 import { chart, periodPoints } from "../plot/chart.js";
-import { colourAt, figureTable, memoized, nameOf } from "./lines.js";
+import { colourAt, figureTable, memoized } from "./lines.js";
+import { periodColumns } from "../plot/columns.js";
+import { nameOf } from "../common/names.js";
 import { periodSpans, seriesMeasurand } from "../plot/marks.js";
 import { daysIn } from "../common/range.js";
 import { PRECIPITATION } from "../common/series.js";
 import { COVERAGE_MIN, coverageOf, mainSeries, statistics, sum } from "../common/statistics.js";
-import { localTime } from "../common/time.js";
+import { localTime, offsetNearChange } from "../common/time.js";
 import { note, percent, quantity } from "../common/widgets.js";
 import { variable } from "../common/words.js";
 
@@ -27,16 +29,33 @@ const STEPS = { hour: 10, day: 370, month: Infinity };
 /** The share of a total that its periods must show; a daily gauge has no hours. */
 const SHOWN_MIN = 0.9;
 
-/** @type {(station: Station, context: Context, every: string) => Promise<Period[]>} */
-async function amounts(station, context, every) {
+/** @type {(station: Station, context: Context, every: string) => Promise<Period[]>} Each with what has `accumulated` by its end. */
+export async function amounts(station, context, every) {
   const rows = await statistics(station, context, { var: "precipitation", stat: "sum,trace,count", every });
+  let accumulated = 0;
   return mainSeries(rows, "precipitation")
     .filter(({ stat }) => "sum" in stat)
-    .map((row) =>
-      every === "hour"
-        ? { ...row, period: `${localTime(row.start, context.zone)}–${localTime(row.end, context.zone).slice(11)}` }
-        : row,
-    );
+    .map((row) => ({
+      ...row,
+      period: every === "hour" ? hourText(row, context.zone) : row.period,
+      stat: { ...row.stat, accumulated: (accumulated += row.stat.sum) },
+    }));
+}
+
+/** @type {(hour: Period, zone: Context["zone"]) => string} */
+const hourText = ({ start, end }, zone) =>
+  `${localTime(start, zone)}–${localTime(end, zone).slice(11)}${offsetNearChange(end, zone)}`;
+
+/** @type {(station: Station, periods: Period[], every: string, context: Context) => import("../plot/sheet.js").Column[]} Of `amounts`. */
+export function rainColumns(station, periods, every, context) {
+  if (!periods.length) return [];
+  const label = variable(PRECIPITATION);
+  const columns = periodColumns(station, periods, context, ({ period, end }) => (every === "hour" ? end : period));
+  return [
+    ...columns.statistics(label, ["sum"]),
+    columns.figure(`${label}, accumulated`, periods[0].unit, ({ stat }) => stat.accumulated),
+    columns.coverage(label, periodSpans(periods, seriesMeasurand(station, periods[0]), context)),
+  ];
 }
 
 /** @type {(periods: Period[], total: Period | undefined) => boolean} */
@@ -88,10 +107,12 @@ function rainCharts(all, every, context) {
     points: periodPoints(periods, ({ stat }) => stat.sum, range),
   }));
   /** @type {import("../plot/chart.js").Trace[]} */
-  const running = drawn.map(({ periods, label, colour }) => {
-    let total = 0;
-    return { label, colour, style: "line", points: periodPoints(periods, ({ stat }) => (total += stat.sum), range) };
-  });
+  const running = drawn.map(({ periods, label, colour }) => ({
+    label,
+    colour,
+    style: "line",
+    points: periodPoints(periods, ({ stat }) => stat.accumulated, range),
+  }));
   return [
     chart({ ...common, title: `${variable(PRECIPITATION)} per ${every}`, traces: each }, context),
     chart({ ...common, title: "Accumulated", traces: running }, context),
@@ -134,6 +155,7 @@ export function rainView(context) {
       !isShown() && `Rain that was measured over more than a ${every} is in the totals, but not in the charts.`,
     );
     return {
+      sheet: { rows: every, columns: stations.flatMap((station, i) => rainColumns(station, all[i], every, context)) },
       elements: [
         ...rainCharts(all, every, context),
         figureTable(["Total", `Wettest ${every}`, "Coverage"], rows, context),

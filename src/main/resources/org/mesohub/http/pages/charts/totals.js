@@ -2,7 +2,9 @@
 
 import { Refused } from "../common/ask.js";
 import { chart, periodPoints } from "../plot/chart.js";
-import { colourAt, figureTable, memoized, nameOf } from "./lines.js";
+import { colourAt, figureTable, memoized } from "./lines.js";
+import { periodColumns } from "../plot/columns.js";
+import { nameOf } from "../common/names.js";
 import { GAUGES } from "./rain.js";
 import { now } from "../common/clock.js";
 import { sentence } from "../common/notices.js";
@@ -137,6 +139,22 @@ function keyFigures(one, station, unit, last) {
   ];
 }
 
+/** @type {(days: Period[]) => Period[]} Those that are complete, or have added to the total. */
+const countedDays = (days) =>
+  days.filter(({ coverage, stat }, i) => coverage || stat.total > (days[i - 1]?.stat.total ?? 0));
+
+/** @type {(season: Season, station: Station, label: string, unit: string, context: Context) => import("../plot/sheet.js").Column[]} */
+function columnsOf({ days }, station, label, unit, context) {
+  const counted = new Set(countedDays(days));
+  const { figure } = periodColumns(station, days, context);
+  const total = figure(label, unit, (day) => (counted.has(day) ? day.stat.total : undefined));
+  for (const { period, coverage } of days)
+    if (!coverage) total.cells.set(period, { ...total.cells.get(period), marks: ["incomplete day"] });
+  return [total, figure(`${label}, normal`, unit, ({ stat }) => stat.normal)].filter(({ cells }) =>
+    [...cells.values()].some(({ value }) => value != null),
+  );
+}
+
 /** @type {(season: Season, position: number, context: Context) => import("../plot/chart.js").Trace[]} */
 function tracesOf({ days }, position, { stations, range }) {
   const common = {
@@ -144,10 +162,9 @@ function tracesOf({ days }, position, { stations, range }) {
     colour: colourAt(position),
     style: /** @type {const} */ ("line"),
   };
-  const counted = days.filter(({ coverage, stat }, i) => coverage || stat.total > (days[i - 1]?.stat.total ?? 0));
   const label = common.label + (days.every(({ coverage }) => coverage) ? "" : " (incomplete)");
   return [
-    { ...common, label, points: periodPoints(counted, ({ stat }) => stat.total, range) },
+    { ...common, label, points: periodPoints(countedDays(days), ({ stat }) => stat.total, range) },
     {
       ...common,
       label: `${common.label}, normal`,
@@ -199,7 +216,10 @@ export function totalsView({ index, label, inputs, hasBase, hasCap, unit: ownUni
     const [, base, scale] = /(-?[\d.]+)([CF])$/.exec(hasBase ? chosenBase || column : "") ?? [];
     const unit = hasBase ? `°${scale}·d` : (ownUnit ?? (isEnglish(units) ? "[in_i]" : "mm"));
     const traces = all.flatMap((one, i) => tracesOf(one, i, context));
-    const remark = `${hasBase ? `base ${base} °${scale}, ` : ""}${cap && `cap ${cap.slice(0, -1)} °${scale}, `}${first} to ${last}`;
+    const terms = [hasBase && `base ${base} °${scale}`, cap && `cap ${cap.slice(0, -1)} °${scale}`].filter(Boolean);
+    const remark = [...terms, `${first} to ${last}`].join(", ");
+    const title = [`${label} since ${first}`, ...terms].join(", ");
+    const columns = all.flatMap((one, i) => columnsOf(one, stations[i], title, unit, context));
     const series = all.filter(lastKnown).map(({ days }) => days);
     const spec = { title: label, unit, remark, traces, series, height: 300, fromZero: true, measurands: [], spans: [] };
     const drawn = { from: range.from, to: startOfDay(addDays(last, 1), zone) - 1 };
@@ -222,7 +242,7 @@ export function totalsView({ index, label, inputs, hasBase, hasCap, unit: ownUni
           "A normal (dashed) is the station's own mean of these dates in the years named, omitting months with gaps.",
       ),
     ];
-    return { elements, base, cap: cap.slice(0, -1) };
+    return { elements, sheet: { rows: state.zone ? "day" : "ownDay", columns }, base, cap: cap.slice(0, -1) };
   }
 
   return { inputs, hasValues: async (station) => !problem && Boolean(lastKnown(await load(station))), render };

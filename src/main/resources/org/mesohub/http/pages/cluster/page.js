@@ -2,10 +2,12 @@
 
 import { ask, askPartial, showPartial } from "../common/ask.js";
 import { LiveView } from "./live.js";
+import { calendar } from "../plot/calendar.js";
 import { mapOfDay } from "../common/day-link.js";
 import { markArrived, markLate } from "../common/late.js";
 import { signedIn } from "../common/session.js";
-import { errorMessage, replaceContent } from "../common/widgets.js";
+import { addDays } from "../common/time.js";
+import { errorMessage, forOperator, replaceContent } from "../common/widgets.js";
 import { bytes, count, counted, h, span, utc } from "../common/words.js";
 
 const STATE_MS = 1_000;
@@ -58,7 +60,7 @@ export async function showCluster(page) {
   }, (failure) => {
     live.markStale();
     const others = (state?.members ?? []).filter((member) => member.id !== state.node).map((member) => member.address);
-    update(parts.notice, [errorMessage(others.length ? `${failure.message} Other members: ${others.join(", ")}.` : failure)]);
+    update(parts.notice, [errorMessage(failure), ...(others.length ? [h("p", {}, `Other members: ${others.join(", ")}.`)] : [])]);
     markArrived(parts.summary);
   });
   poll(async () => {
@@ -79,10 +81,7 @@ function update(part, children) {
 async function holdings(parts) {
   const all = await askPartial("pages/holdings");
   showPartial("cluster-page", all.peers);
-  const before = parts.days.querySelector(".calendar")?.scrollLeft;
-  parts.days.replaceChildren(...calendar(all.days, await isLimited()));
-  const box = parts.days.querySelector(".calendar");
-  if (box) box.scrollLeft = before ?? latest(box);
+  if (!parts.days.contains(document.activeElement)) update(parts.days, daysPart(all.days, await isLimited()));
   const warning = all.warning ? [h("p", { className: "bad" }, all.warning)] : [];
   parts.networks.replaceChildren(...networks(all), ...warning);
   parts.rejects.replaceChildren(...rejects(all.rejects));
@@ -150,7 +149,7 @@ function peers(state) {
   if (!state.peers.length) return [h("h2", {}, "Other clusters"), h("p", {}, "None. An administrator can invite one on the People page, and queries then include the networks that it shares.")];
   const rows = state.peers.map((peer) => [
     h("strong", {}, peer.cluster),
-    peer.trouble ? badge(false, peer.trouble) : peer.paused ? badge(false, "paused: it did not respond") : badge(peer.current, peer.current ? "current" : "waiting for its digest"),
+    peer.trouble ? h("div", {}, badge(false, "down"), forOperator(peer.trouble)) : peer.paused ? badge(false, "paused: it did not respond") : badge(peer.current, peer.current ? "current" : "waiting for its digest"),
     peer.dial === "in" ? `dials in, ${peer.links} open` : peer.endpoint || peer.endpoints.join(", "),
     peer.contactMillis < 0 ? "never" : span(peer.contactMillis / 1000),
     peer.networks === undefined ? "–" : peer.networks === 0 ? "nothing" : `${counted(peer.networks, "network")}, ${new Date(peer.firstDay * DAY * 1000).toISOString().slice(0, 10)} to ${new Date(peer.lastDay * DAY * 1000).toISOString().slice(0, 10)}`,
@@ -159,40 +158,19 @@ function peers(state) {
   return [h("h2", {}, "Other clusters"), h("p", { className: "fine" }, `As seen by ${state.node}. The counts include its background work.`), table(["Cluster", "State", "Address", "#Digest age", "Holds", "#Queried", "#Skipped", "#Failed", "#Rows received"], rows)];
 }
 
-/** A square for each day, a column for each week, a row of them for each year. */
-function calendar(days, limited) {
+/** The rows of each day, in whole years. */
+function daysPart(days, limited) {
   if (!days.length) return [h("h2", {}, "Days"), h("p", {}, limited ? "This cluster stores no rows of your networks." : "Nothing is stored yet.")];
   const most = Math.max(...days.map(([, rows]) => rows));
-  const class_ = (rows) => 1 + Math.min(4, Math.floor((5 * Math.log1p(rows)) / (Math.log1p(most) + 1e-9) ** 1));
-  const byYear = new Map();
-  for (const [day, rows, networks] of days) {
-    const date = new Date(day * DAY * 1000);
-    const year = date.getUTCFullYear();
-    if (!byYear.has(year)) byYear.set(year, new Map());
-    byYear.get(year).set(day, [rows, networks]);
-  }
-  const size = 13;
-  const pictures = [...byYear].sort(([a], [b]) => b - a).map(([year, held]) => {
-    const first = Date.UTC(year, 0, 1) / 1000 / DAY;
-    const length = Date.UTC(year + 1, 0, 1) / 1000 / DAY - first;
-    const offset = (new Date(first * DAY * 1000).getUTCDay() + 6) % 7;
-    const squares = Array.from({ length }, (_, i) => {
-      const [rows, networks] = held.get(first + i) ?? [0, 0];
-      const day = new Date((first + i) * DAY * 1000).toISOString().slice(0, 10);
-      const square = h("rect", { class: rows ? `day l${class_(rows)}` : "day", x: 42 + size * Math.floor((i + offset) / 7), y: 16 + size * ((i + offset) % 7), width: size - 2, height: size - 2, rx: 2 }, h("title", {}, `${day}: ${rows ? `${count(rows)} rows, ${counted(networks, "network")}` : "nothing"}`));
-      if (rows) square.addEventListener("click", () => openDay(day));
-      return square;
-    });
-    const months = Array.from({ length: 12 }, (_, m) => h("text", { x: 42 + size * Math.floor((Date.UTC(year, m, 1) / 1000 / DAY - first + offset) / 7), y: 10 }, new Date(Date.UTC(year, m, 1)).toLocaleString("en", { month: "short", timeZone: "UTC" })));
-    return h("svg", { viewBox: `0 0 ${42 + 54 * size} ${18 + 7 * size}`, role: "img", "aria-label": `${year}: rows on ${held.size} days` }, h("text", { class: "year", x: 0, y: 27 }, String(year)), ...months, ...squares);
+  const level = (rows) => 1 + Math.min(4, Math.floor((5 * Math.log1p(rows)) / (Math.log1p(most) + 1e-9)));
+  const held = new Map(days.map(([day, rows, networks]) => [utc(day * DAY).slice(0, 10), [rows, networks]]));
+  const years = [...new Set([...held.keys()].map((date) => date.slice(0, 4)))].sort();
+  const dates = years.flatMap((year) => Array.from({ length: 366 }, (_, i) => addDays(`${year}-01-01`, i)).filter((date) => date.startsWith(year)));
+  const squares = dates.map((date) => {
+    const [rows, networks] = held.get(date) ?? [0, 0];
+    return { date, hasData: rows > 0, colour: rows ? `--l${level(rows)}` : "--line", text: rows ? `${count(rows)} rows, ${counted(networks, "network")}` : "nothing" };
   });
-  return [h("h2", {}, "Days"), h("p", { className: "fine" }, `Rows on each UTC day, up to ${count(most)}; a click opens the map of that day.`), h("div", { className: "scroll calendar", tabIndex: 0 }, ...pictures)];
-}
-
-/** How far a narrow page is scrolled to the latest day that has rows. */
-function latest(box) {
-  const day = [...box.querySelector("svg").querySelectorAll('[class*=" l"]')].at(-1);
-  return day.getBoundingClientRect().right - box.getBoundingClientRect().right + 13;
+  return [h("h2", {}, "Days"), h("p", { className: "fine" }, `Rows on each UTC day, up to ${count(most)}. Select a day to open its map.`), calendar(squares, openDay)];
 }
 
 function networks({ networks: all, stations, time }) {

@@ -2,6 +2,7 @@
 
 import { sentence } from "./notices.js";
 import { noticesIn, showWarnings } from "./read-warnings.js";
+import { Refused, unreachable } from "./refused.js";
 import { keepToken, keepUploadToken, restart, signOut, takeNotice, token } from "./token.js";
 
 /** @typedef {Record<string, string | number | boolean | null | undefined>} Params */
@@ -9,23 +10,7 @@ import { keepToken, keepUploadToken, restart, signOut, takeNotice, token } from 
 /** @type {(id: string) => HTMLElement} */
 const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
-export { token };
-
-/** An error response with the node's message. Status 0: the node did not respond. */
-export class Refused extends Error {
-  /**
-   * @param {number} status
-   * @param {string} text
-   * @param {import("./notices.js").Notice} [notice] the message as data
-   */
-  constructor(status, text, notice) {
-    super(text);
-    this.status = status;
-    this.notice = notice;
-  }
-}
-
-export const unreachable = () => new Refused(0, "This node does not respond. Is it running?");
+export { Refused, token, unreachable };
 
 /**
  * The URL of a path of this node, without the empty parameters.
@@ -49,9 +34,9 @@ export const authorization = (secret) =>
  * The error of a response that is not OK.
  * @param {Response} response
  */
-export async function refusal(response) {
+async function refusal(response) {
   const text = await response.text();
-  let message = `${response.status} ${response.statusText}`;
+  let message = `The server, or a proxy before it, refused the request (HTTP status ${response.status}).`;
   let notice = noticesIn(response).find(({ severity }) => severity === "ERROR");
   try {
     const body = JSON.parse(text);
@@ -64,6 +49,27 @@ export async function refusal(response) {
   return new Refused(response.status, message, notice);
 }
 
+/**
+ * Makes one request. Throws Refused, or the reason for which it was aborted.
+ * @type {(address: URL, options?: RequestInit) => Promise<Response>}
+ */
+export async function send(address, options = {}) {
+  const response = await fetch(address, options).catch((failure) => {
+    throw failure.name === "AbortError" ? failure : unreachable();
+  });
+  if (!response.ok) throw await refusal(response);
+  return response;
+}
+
+/** @type {(path: string, body: object, signal?: AbortSignal) => Promise<Response>} POSTs JSON with the user's token. */
+export const post = (path, body, signal) =>
+  send(url(path), {
+    method: "POST",
+    headers: { ...authorization(token()), "content-type": "application/json" },
+    body: JSON.stringify(body),
+    signal,
+  });
+
 /** Whether the node has served this tab, which must then reload for another user. */
 let hasRead = false;
 
@@ -72,9 +78,9 @@ let login = null;
 
 /** @type {(secret: string) => Promise<Refused | null>} Why a token cannot sign in; null if it can. */
 const tokenRefusal = (secret) =>
-  fetch(url("pages/session"), { headers: authorization(secret) }).then(
-    (response) => (response.ok ? null : refusal(response)),
-    unreachable,
+  send(url("pages/session"), { headers: authorization(secret) }).then(
+    () => null,
+    (refused) => refused,
   );
 
 /** @type {Record<number, string>} By HTTP status. */
@@ -115,7 +121,10 @@ export const logIn = (notice = "", required = false) =>
     dialog.oncancel = (event) => {
       if (required) event.preventDefault();
     };
+    const leave = () => required || dialog.close();
+    addEventListener("hashchange", leave);
     dialog.onclose = () => {
+      removeEventListener("hashchange", leave);
       input.value = "";
       login = null;
       resolve();
@@ -134,16 +143,17 @@ export async function fetched(path, params, signal) {
   for (;;) {
     const sent = token();
     const { hash } = location;
-    const response = await fetch(url(path, params), { headers: authorization(sent), signal }).catch((failure) => {
-      throw signal?.aborted ? failure : unreachable();
-    });
-    hasRead ||= response.ok;
-    showWarnings(response, hash, signal);
-    if (response.ok) return response;
-    const refused = await refusal(response);
-    if (sent !== token()) continue;
-    if (sent && refused.status in TOKEN_PROBLEMS) await checkToken();
-    if (sent || refused.status !== 401) throw refused;
+    try {
+      const response = await send(url(path, params), { headers: authorization(sent), signal });
+      hasRead = true;
+      showWarnings(response, hash, signal);
+      return response;
+    } catch (failure) {
+      if (!(failure instanceof Refused)) throw failure;
+      if (sent !== token()) continue;
+      if (sent && failure.status in TOKEN_PROBLEMS) await checkToken();
+      if (sent || failure.status !== 401) throw failure;
+    }
     await logIn(takeNotice(), true);
   }
 }
@@ -162,16 +172,18 @@ export const askPartial = (path, params, signal) => ask(path, { ...params, parti
 /** @type {Map<string, string[]>} The clusters that are missing from each view. */
 const missing = new Map();
 
+/** @type {(peers?: {cluster: string, state?: string}[]) => string[]} The clusters whose rows a response lacks. */
+export const missingClusters = (peers = []) => [
+  ...new Set(peers.filter(({ state = "OK" }) => !["OK", "DUPLICATE"].includes(state)).map(({ cluster }) => cluster)),
+];
+
 /**
  * Records which clusters are missing from a view, and updates the banner.
  * @param {string} view id of the element that shows the data
  * @param {{cluster: string, state: string}[]} peers
  */
 export function showPartial(view, peers = []) {
-  missing.set(
-    view,
-    peers.filter((peer) => !["OK", "DUPLICATE"].includes(peer.state)).map((peer) => peer.cluster),
-  );
+  missing.set(view, missingClusters(peers));
   updateBanner();
 }
 

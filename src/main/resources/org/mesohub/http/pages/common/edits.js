@@ -1,6 +1,7 @@
 /** Reads the histories and edits of stations. Without a token, there is less to show. */
 
-import { authorization, refusal, token, unreachable, url } from "./ask.js";
+import { Refused, missingClusters, post } from "./ask.js";
+import { optional } from "./read-warnings.js";
 import { may, signedIn } from "./session.js";
 
 /** @typedef {import("./search.js").Station} Station */
@@ -46,20 +47,15 @@ export const warningsOf = ({ typedNotices = [] }) => typedNotices;
 
 /** @type {(method: string, request: object, signal?: AbortSignal) => Promise<any[]>} */
 export async function messages(method, request, signal) {
-  const headers = { ...authorization(token()), "content-type": "application/json" };
-  const response = await fetch(url(`mesohub.v1.${method}`), {
-    method: "POST",
-    headers,
-    body: JSON.stringify(request),
-    signal,
-  }).catch(() => {
-    throw unreachable();
-  });
-  if (!response.ok) throw await refusal(response);
-  return (await response.text())
+  const response = await post(`mesohub.v1.${method}`, request, signal);
+  const lines = (await response.text())
     .split("\n")
     .filter(Boolean)
     .map((line) => JSON.parse(line));
+  // A stream that fails after its first message has the status OK.
+  const { error, notice } = lines.at(-1) ?? {};
+  if (error) throw new Refused(503, error, notice);
+  return lines;
 }
 
 /** @type {(message: Bounds) => import("./range.js").Range} */
@@ -67,6 +63,10 @@ export const periodOf = ({ fromUs, toUs }) => ({
   from: Math.ceil(Number(fromUs ?? -Infinity) / MICROS),
   to: Math.ceil(Number(toUs ?? Infinity) / MICROS) - 1,
 });
+
+/** @type {(stations: Station[], signal: AbortSignal) => Promise<Edit[] | null>} For a chart, which is drawn without them if need be. */
+export const editsToMark = (stations, signal) =>
+  optional("The flags and adjustments", listEdits(stations, signal), null);
 
 /**
  * This cluster's edits, oldest first and with the withdrawn ones; null for an anonymous reader, who may not list them.
@@ -113,10 +113,8 @@ export async function historyOf({ key }, signal) {
  */
 export async function listStations(request, signal) {
   const pages = await messages("ObservationService/Stations", request, signal);
-  const failed = pages
-    .flatMap((page) => page.peers ?? [])
-    .filter(({ state = "OK" }) => !["OK", "DUPLICATE"].includes(state));
-  return { stations: pages.flatMap((page) => page.stations ?? []), missing: failed.map(({ cluster }) => cluster) };
+  const missing = missingClusters(pages.flatMap((page) => page.peers ?? []));
+  return { stations: pages.flatMap((page) => page.stations ?? []), missing };
 }
 
 /**
@@ -124,6 +122,6 @@ export async function listStations(request, signal) {
  * @type {(station: Station) => Promise<Record<string, string | undefined>>}
  */
 export async function networkOf({ network }) {
-  const [response] = await messages("StationService/Networks", {}).catch(() => []);
+  const [response] = await optional("The description of the network", messages("StationService/Networks", {}), []);
   return response?.networks?.find((/** @type {{network: string}} */ entry) => entry.network === network) ?? {};
 }

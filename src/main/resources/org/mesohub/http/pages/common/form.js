@@ -1,7 +1,9 @@
 /** Forms that keep their input after an error, and name the field that caused it. */
 
-import { Refused } from "./ask.js";
+import { showDialog } from "./dialog.js";
 import { noticeText, sentence } from "./notices.js";
+import { Refused, technicalDetail } from "./refused.js";
+import { forOperator } from "./widgets.js";
 import { h } from "./words.js";
 
 /**
@@ -44,6 +46,9 @@ export class FieldError extends Error {
     this.field = field;
   }
 }
+
+/** A quicker request needs no sign of progress. */
+const PATIENCE_MS = 700;
 
 let lastId = 0;
 
@@ -124,7 +129,7 @@ export function form({
   const rows = parts.flatMap((part) => (part instanceof HTMLElement ? [] : [part]));
   const visible = () => rows.filter((row) => !row.element.hidden);
   const values = (from = visible()) => Object.fromEntries(from.map(({ field, read }) => [field.name, read()]));
-  const error = h("p", { className: "bad", role: "alert" });
+  const error = h("div", { className: "bad", role: "alert" });
   const status = h("p", { role: "status" });
   const main = h("button", { className: "primary" }, submit);
   let confirmed = ""; // the input whose warnings were shown
@@ -151,8 +156,8 @@ export function form({
     const row = visible().find(({ field }) =>
       failure instanceof FieldError ? failure.field === field.name : refused === (field.sentAs ?? field.name),
     );
-    const label = row?.field.label ?? refused;
-    error.textContent = sentence(label ? `${label}: ${noticeText(failure)}` : failure);
+    error.textContent = sentence(row ? `${row.field.label}: ${noticeText(failure)}` : failure);
+    error.append(forOperator(technicalDetail(failure)));
     row?.control.setAttribute("aria-invalid", "true");
     row?.control.focus();
   }
@@ -163,12 +168,15 @@ export function form({
     element.ariaBusy = "true";
     error.textContent = status.textContent = "";
     for (const { control } of rows) control.ariaInvalid = null;
+    const progress = setTimeout(() => status.replaceChildren("Waiting for the server…"), PATIENCE_MS);
     try {
       validate();
       status.textContent = await action(values());
     } catch (failure) {
+      status.textContent = "";
       showError(failure);
     } finally {
+      clearTimeout(progress);
       element.ariaBusy = null;
     }
   }
@@ -215,39 +223,27 @@ export function form({
  * @param {FormSpec} spec
  * @returns {Promise<boolean>} when the dialog closes: whether the form was submitted
  */
-export function formDialog(title, spec) {
-  /** @type {HTMLDialogElement} */
-  const dialog = h("dialog", { className: "form-dialog", ariaLabel: title }, h("h2", {}, title));
-  const close = () => dialog.close();
+export async function formDialog(title, spec) {
   let submitted = false;
-  const body = form({
-    ...spec,
-    onCancel: () => body.ariaBusy || close(), // a request that was sent cannot be cancelled
-    async onSubmit(values) {
-      const result = await spec.onSubmit(values);
-      submitted = true;
-      if (result instanceof HTMLElement) {
-        const done = h("button", { type: "button", className: "primary", onclick: close }, "Done");
-        body.replaceWith(
-          h("div", { className: "form" }, h("div", { className: "form-fields" }, result), h("footer", {}, done)),
-        );
-        done.focus();
-      } else close();
-    },
+  await showDialog(title, (close) => {
+    const body = form({
+      ...spec,
+      onCancel: () => body.ariaBusy || close(), // a request that was sent cannot be cancelled
+      async onSubmit(values) {
+        const result = await spec.onSubmit(values);
+        submitted = true;
+        if (result instanceof HTMLElement) {
+          const done = h("button", { type: "button", className: "primary", onclick: () => close() }, "Done");
+          body.replaceWith(
+            h("div", { className: "form" }, h("div", { className: "form-fields" }, result), h("footer", {}, done)),
+          );
+          done.focus();
+        } else close();
+      },
+    });
+    return body;
   });
-  dialog.oncancel = (event) => {
-    if (body.ariaBusy) event.preventDefault();
-  };
-  addEventListener("hashchange", () => submitted || body.ariaBusy || close(), { once: true }); // Back, on a phone
-  dialog.append(body);
-  document.body.append(dialog);
-  dialog.showModal();
-  return new Promise((resolve) => {
-    dialog.onclose = () => {
-      dialog.remove(); // with any secret that it shows
-      resolve(submitted);
-    };
-  });
+  return submitted;
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { readerUnits } from "./site.js";
 import { CODES, LABELS } from "./dictionary.js";
+import { isOfBrowser } from "./refused.js";
 import { localTime, siteZone } from "./time.js";
 import { converted } from "./units.js";
 import { interval, levelText, reading, unit, variable } from "./words.js";
@@ -75,6 +76,7 @@ const filled = (wording, notice, reader) =>
  * @returns {Part[]}
  */
 export function noticeParts(message, reader = {}) {
+  if (isOfBrowser(message)) return ["The response was cut off, or could not be shown. Reload the page."];
   if (message instanceof Error)
     return noticeParts(/** @type {{notice?: Notice}} */ (message).notice ?? message.message, reader);
   if (!message || typeof message !== "object") return [String(message)];

@@ -1,11 +1,12 @@
-/** Shows the warnings of a page's reads in one place, which floats so that it moves no control. */
+/** Shows the warnings of a page's reads, and the failures of its lesser parts, in one place, which floats so that it moves no control. */
 
 import { sentence } from "./notices.js";
+import { Refused } from "./refused.js";
 import { h } from "./words.js";
 
 /** @typedef {import("./notices.js").Notice} Notice */
 
-/** @type {Map<string, {texts: string[], signal?: AbortSignal, hash: string}>} By URL. */
+/** @type {Map<string, {texts: string[], signal?: AbortSignal, hash: string}>} By URL, or by the part that failed. */
 const warnings = new Map();
 
 /** @type {Set<string>} What the user has closed on this page. */
@@ -63,6 +64,35 @@ export function showWarnings(response, hash, signal) {
   else warnings.delete(response.url);
   draw();
 }
+
+/** @type {(part: string, failure: unknown, hash: string) => void} */
+function showFailure(part, failure, hash) {
+  if (pageOf(hash) !== pageOf(location.hash) || (failure instanceof Error && failure.name === "AbortError")) return;
+  warnings.set(part, { texts: [`${part} could not be loaded. ${sentence(failure)}`], hash: location.hash });
+  draw();
+}
+
+/**
+ * Awaits a part that the page can do without. The reader is told if it fails, but not if it is only withheld from them.
+ * @template T, F
+ * @param {string} part begins a sentence, such as "The list of networks"
+ * @param {Promise<T>} loading
+ * @param {F} fallback
+ * @returns {Promise<T | F>}
+ */
+export async function optional(part, loading, fallback) {
+  const { hash } = location;
+  try {
+    const loaded = await loading;
+    if (warnings.delete(part)) draw();
+    return loaded;
+  } catch (failure) {
+    if (!(failure instanceof Refused && [401, 403].includes(failure.status))) showFailure(part, failure, hash);
+    return fallback;
+  }
+}
+
+addEventListener("unhandledrejection", ({ reason }) => showFailure("A part of this page", reason, location.hash));
 
 addEventListener("hashchange", ({ oldURL }) => {
   if (oldURL && pageOf(new URL(oldURL).hash) === pageOf(location.hash)) return;

@@ -3,7 +3,7 @@
 import { ask, askPartial } from "./ask.js";
 import { now } from "./clock.js";
 import { DAY, HOUR, isDate, iso } from "./time.js";
-import { interval, variable } from "./words.js";
+import { interval, levelText, variable } from "./words.js";
 
 /** @typedef {{variable: string, interval: number, level: string, sensor: number}} Quantity */
 /** @typedef {{count: number, first: number, last: number}} Extent All values of a column, also those that are omitted. */
@@ -33,6 +33,9 @@ import { interval, variable } from "./words.js";
 
 export const PRECIPITATION = "lwe_thickness_of_precipitation_amount";
 
+/** These say where a station is, and measure nothing. */
+export const SITE_VARIABLES = ["latitude", "longitude", "surface_altitude"];
+
 const REQUEST_SECONDS_MAX = 365 * DAY;
 
 /** @typedef {import("./search.js").Station} Station */
@@ -47,11 +50,49 @@ export const seriesParams = ({ key }, { from, to }, units) => ({
   units,
 });
 
-/** @type {(station: Station, context: Context, derived?: string) => Promise<Series>} With `derived`, it has only that variable. */
-export async function reports(station, { range, units, signal, peers }, derived) {
-  const series = await askPartial("pages/series", { ...seriesParams(station, range, units), derived }, signal);
-  peers.push(...series.peers);
-  return series;
+/** @type {(column: Quantity) => number} An amount counts in the second before its time, as in a total. */
+const lagOf = ({ variable: id, interval: seconds }) => Number(id === PRECIPITATION && seconds > 0 && seconds <= HOUR);
+
+/** @type {(time: number, column: Quantity, range: Range) => boolean} */
+export const isInRange = (time, column, { from, to }) => from <= time - lagOf(column) && time - lagOf(column) <= to;
+
+/** @type {(first: Series, second: Series) => Series} The values and marks of two ranges that follow each other. */
+function joined(first, second) {
+  const offset = first.time.length;
+  /** @type {(a: Column, b: Column) => boolean} */
+  const isSame = (a, b) => a.variable === b.variable && a.unit === b.unit && sameSensor(a, b);
+  const all = [...first.columns, ...second.columns.filter((b) => !first.columns.some((a) => isSame(a, b)))];
+  const columns = all.map((column) => {
+    const [a, b] = [first, second].map((part) => part.columns.find((one) => isSame(one, column)));
+    const marks = /** @type {const} */ (["bad", "suspect", "adjusted", "estimated"]).map((mark) => [
+      mark,
+      [...(a?.[mark] ?? []), ...(b?.[mark]?.map((row) => row + offset) ?? [])],
+    ]);
+    return {
+      ...column,
+      ...Object.fromEntries(marks),
+      values: [...(a?.values ?? first.time.map(() => null)), ...(b?.values ?? second.time.map(() => null))],
+      badValues: [...(a?.badValues ?? []), ...(b?.badValues ?? [])],
+    };
+  });
+  return { ...first, time: [...first.time, ...second.time], columns };
+}
+
+/**
+ * The reports of a range, and those of the next second for the amounts that close it. With `derived`, it has only that variable.
+ * @type {(station: Station, context: Context, derived?: string) => Promise<Series>}
+ */
+export function reports(station, { range, units, signal, peers, isForFile }, derived) {
+  /** @type {(from: number, to: number) => Promise<Series>} A file has all reports, so it takes in halves what the node thins. */
+  async function read(from, to) {
+    const series = await askPartial("pages/series", { ...seriesParams(station, { from, to }, units), derived }, signal);
+    peers.push(...series.peers);
+    if (!series.spacing || !isForFile) return series;
+    if (from >= to) throw new Error("One second has too many reports for this file. Use the Data page.");
+    const middle = Math.floor((from + to) / 2);
+    return joined(await read(from, middle), await read(middle + 1, to));
+  }
+  return read(range.from, range.to + 1);
 }
 
 /**
@@ -170,7 +211,7 @@ export const columnLabel = (column) =>
   [
     variable(column.variable),
     interval(column.interval),
-    column.level && `${column.level} m`,
+    column.level && levelText(column.level).replace(/^at /, ""),
     column.sensor && `sensor ${column.sensor + 1}`,
   ]
     .filter(Boolean)

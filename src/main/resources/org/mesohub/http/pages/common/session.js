@@ -1,6 +1,7 @@
 /** Who is signed in, and what they may do. The page reloads when the user changes. */
 
 import { ask, askPartial } from "./ask.js";
+import { optional } from "./read-warnings.js";
 import { hasSignIn, uploadToken } from "./token.js";
 
 /**
@@ -18,12 +19,15 @@ const RETRY_MS = 2000;
 const session = { principal: "", rights: [], networks: [], ofGroup: false, partners: [] };
 
 /** @type {() => Promise<Session>} */
-const load = () =>
-  ask("pages/session").catch(() =>
-    new Promise((resolve) => {
+async function load() {
+  for (;;) {
+    const loaded = await optional("Your rights", ask("pages/session"), null);
+    if (loaded) return loaded;
+    await new Promise((resolve) => {
       setTimeout(resolve, RETRY_MS);
-    }).then(load),
-  );
+    });
+  }
+}
 
 /** Follows a change of partners. */
 export const refreshSession = () => load().then((loaded) => Object.assign(session, loaded));

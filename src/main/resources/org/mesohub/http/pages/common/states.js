@@ -1,6 +1,6 @@
 /** How the state of a station looks, on every page and on the map. */
 
-import { h } from "./words.js";
+import { h, variable } from "./words.js";
 
 /**
  * @typedef {object} State
@@ -34,6 +34,13 @@ export const STATES = {
     meaning: "is at a cluster that does not respond or no longer shares it",
   },
 };
+
+/** @type {(row: Record<string, any>) => string} Why a row of the overview is suspect, for a reader who is not shown its findings. */
+export function doubtText({ events = [] }) {
+  const ids = events.flatMap((/** @type {{variables: string[]}} */ { variables }) => variables);
+  const labels = [...new Set(ids.map((/** @type {string} */ id) => variable(id).toLowerCase()))];
+  return labels.length ? `Recent values may be wrong: ${labels.join(", ")}.` : "A sensor may be faulty.";
+}
 
 /** @type {(state: string) => HTMLElement} */
 export function stateBadge(state) {

@@ -60,14 +60,16 @@ export const startOfDay = (date, zone) => parseLocal(`${date}T00:00`, zone);
  */
 export const fieldTime = (instant, zone, seconds) => iso(instant + zone.offset(instant)).slice(0, seconds ? 19 : 16);
 
+/** @type {(instant: number, zone: Zone) => string} What follows a local time that the clock may show twice; else empty. */
+export const offsetNearChange = (instant, zone) =>
+  zone.offset(instant - HOUR) === zone.offset(instant + HOUR) ? "" : ` (${offsetLabel(zone.offset(instant))})`;
+
 /**
  * A period whose ends are included and may be infinite. A time near a clock change has its offset.
  * @type {(range: import("./range.js").Range, zone: Zone) => string}
  */
 export function periodText({ from, to }, zone) {
-  const text = (/** @type {number} */ time) =>
-    localTime(time, zone) +
-    (zone.offset(time - HOUR) === zone.offset(time + HOUR) ? "" : ` (${offsetLabel(zone.offset(time))})`);
+  const text = (/** @type {number} */ time) => localTime(time, zone) + offsetNearChange(time, zone);
   if (!Number.isFinite(from)) return Number.isFinite(to) ? `Until ${text(to)}` : "All times";
   return Number.isFinite(to) ? `${text(from)} to ${text(to)}` : `From ${text(from)} on`;
 }

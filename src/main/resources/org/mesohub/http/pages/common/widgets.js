@@ -1,6 +1,7 @@
 /** Small elements that several views share. */
 
-import { noticeText } from "./notices.js";
+import { sentence } from "./notices.js";
+import { technicalDetail } from "./refused.js";
 import { h, reading, unit } from "./words.js";
 
 /** @type {(...sentences: (string | false | 0)[]) => HTMLElement} */
@@ -9,8 +10,13 @@ export const note = (...sentences) => h("p", { className: "fine note" }, sentenc
 /** @type {(text: string) => HTMLElement} */
 export const emptyState = (text) => h("p", { className: "empty" }, text);
 
+/** @type {(text?: string) => HTMLElement | ""} A message in the words of a program, folded away. */
+export const forOperator = (text) =>
+  text ? h("details", { className: "technical" }, h("summary", {}, "Details for the operator"), text) : "";
+
 /** @type {(failure: unknown) => HTMLElement} */
-export const errorMessage = (failure) => h("p", { className: "bad", role: "alert" }, noticeText(failure));
+export const errorMessage = (failure) =>
+  h("div", { className: "bad failure", role: "alert" }, sentence(failure), forOperator(technicalDetail(failure)));
 
 /**
  * A value with its unit, to a tenth except in inches; "Trace" for a trace.
@@ -93,18 +99,30 @@ export const colourKey = (entries) =>
 /** @type {(label: string, control: HTMLElement) => HTMLElement} */
 export const field = (label, control) => h("label", {}, h("span", {}, label), control);
 
+/** @type {(control: Element) => string} The title of the list item or table row that a control is in; empty outside one. */
+const rowTitle = (control) => control.closest("li, tr")?.querySelector("strong, th, h2, a")?.textContent ?? "";
+
 /**
- * Replaces the children of an element, and keeps the keyboard focus and the open `details` at their positions.
+ * Replaces the children of an element, and keeps the keyboard focus and the open `details` at their positions. If the focused row is
+ * gone, the element itself takes the focus: the next key must not act on another row.
  * @type {(parent: HTMLElement, children: (Node | string)[]) => void}
  */
 export function replaceContent(parent, children) {
-  const controls = () =>
-    /** @type {HTMLElement[]} */ ([...parent.querySelectorAll("a, button, select, summary, [tabindex]")]);
-  const focused = controls().findIndex((control) => control === document.activeElement);
+  const active = document.activeElement;
+  const title = active && active !== parent && parent.contains(active) ? rowTitle(active) : null;
+  const alike = () =>
+    /** @type {HTMLElement[]} */ ([...parent.querySelectorAll("a, button, input, select, summary, [tabindex]")]).filter(
+      (control) => rowTitle(control) === title,
+    );
+  const before = title === null ? [] : alike();
   const open = [...parent.querySelectorAll("details")].map((details) => details.open);
   parent.replaceChildren(...children);
   parent.querySelectorAll("details").forEach((details, i) => {
     details.open = open[i] ?? false;
   });
-  controls()[focused]?.focus({ preventScroll: true });
+  if (title === null) return;
+  const after = alike();
+  const same = !title || after.length === before.length ? after[before.findIndex((one) => one === active)] : undefined;
+  if (!same) parent.tabIndex = -1;
+  (same ?? parent).focus({ preventScroll: true });
 }

@@ -23,7 +23,7 @@ export const COMPASS = ["N", "NNE", "NE", "ENE", "E", "ESE", "SE", "SSE", "S", "
 export const SECTOR_DEGREES = 360 / COMPASS.length;
 
 /** "24 h" for 86400; empty for an instant. */
-export const interval = (seconds) => (!seconds ? "" : seconds % 3600 ? `${seconds / 60} min` : `${seconds / 3600} h`);
+export const interval = (seconds) => (!seconds ? "" : seconds % 3600 ? `${seconds / 60} min` : seconds > 86400 && seconds % 86400 === 0 ? `${seconds / 86400} d` : `${seconds / 3600} h`);
 
 /** @type {(metres: string | number) => string} A height, or a depth if it is negative. */
 export const levelText = (metres) => (Number(metres) < 0 ? `${String(metres).slice(1)} m deep` : `at ${metres} m`);

@@ -1,6 +1,7 @@
 /** Requests that change data. */
 
-import { Refused, authorization, checkToken, logIn, refusal, token, unreachable, url } from "./ask.js";
+import { authorization, checkToken, logIn, post, token } from "./ask.js";
+import { Refused, refusedByPage } from "./refused.js";
 
 /**
  * Runs a request with the user's token. Throws Refused.
@@ -11,7 +12,7 @@ import { Refused, authorization, checkToken, logIn, refusal, token, unreachable,
  */
 export async function authorized(send, other) {
   if (window.top !== window)
-    throw new Refused(403, "Data cannot be changed from inside a frame. Open this page in a tab of its own.");
+    throw refusedByPage(403, "Data cannot be changed from inside a frame. Open this page in a tab of its own.");
   try {
     return await send(authorization(other || token()));
   } catch (failure) {
@@ -26,17 +27,4 @@ export async function authorized(send, other) {
  * @param {object} request
  * @returns {Promise<any>} the response message
  */
-export function call(method, request) {
-  return authorized(async (credentials) => {
-    const headers = { ...credentials, "content-type": "application/json" };
-    const response = await fetch(url(`mesohub.v1.${method}`), {
-      method: "POST",
-      headers,
-      body: JSON.stringify(request),
-    }).catch(() => {
-      throw unreachable();
-    });
-    if (!response.ok) throw await refusal(response);
-    return response.json();
-  });
-}
+export const call = (method, request) => authorized(async () => (await post(`mesohub.v1.${method}`, request)).json());

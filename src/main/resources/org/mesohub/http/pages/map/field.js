@@ -26,6 +26,7 @@ import { number, reading, unit } from "../common/words.js";
  * @property {number[]} [derived] 1 where the value was derived
  * @property {number[]} [gaps] of totals: the seconds that one lacks, or 0 if it is complete
  * @property {(Report | undefined)[]} [reports] rows of the overview; a station without one may be ok
+ * @property {string[]} [offMap] the states, other than ok, of the stations that it lacks, as for want of a position
  * @property {(i: number, time: string) => boolean} [isBeforeToday] of today's figures: whether a time precedes a station's day
  * @property {{cluster: string, state: string}[]} [peers] the outcomes at other clusters
  * @property {string} [newest] time of the newest data, if they are old
@@ -163,6 +164,8 @@ export async function withOverview(field, { variable, network, time, units }, si
   );
   const byKey = new Map(overview.stations.map((row) => [`${row.network}/${row.station}`, row]));
   const reports = field.station.map((_, i) => byKey.get(stationKey(field, i)));
+  const drawn = new Set(reports);
+  const offMap = overview.stations.filter((row) => !drawn.has(row) && row.state !== "ok").map((row) => row.state);
   const isSum = isTotal(variable) || variable === "today_rain";
   /** @type {(values: Field["value"]) => Field["value"]} */
   const current = (values) => values.map((value, i) => (!isSum && reports[i]?.state === "silent" ? null : value));
@@ -181,11 +184,12 @@ export async function withOverview(field, { variable, network, time, units }, si
       newest: undefined,
       value,
       reports,
+      offMap,
       gaps: gaps.some(Boolean) ? gaps : undefined,
       isBeforeToday: (i, instant) => day(i, instant) < day(i, overview.time),
     };
   }
-  const joined = { ...field, value: current(field.value), reports };
+  const joined = { ...field, value: current(field.value), reports, offMap };
   // If every station has fallen silent, their last values say more than an empty map.
   return hasValues(joined, network) || !hasValues(field, network)
     ? joined

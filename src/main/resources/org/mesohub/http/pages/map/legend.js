@@ -1,15 +1,18 @@
 /** The map's legend, and the hint about the station under the pointer. */
 
 import { parseTime, siteTime } from "../common/time.js";
+import { missingClusters } from "../common/ask.js";
 import { TODAY } from "../begin.js";
 import { columnOf, isRanked, label, stationKey, withUnit } from "./field.js";
 import { argumentOf, capital } from "../common/notices.js";
 import { STATES, stateBadge } from "../common/states.js";
+import { errorMessage } from "../common/widgets.js";
 import { count, h, interval, number, reading, span, unit, variable } from "../common/words.js";
 
 /** @typedef {import("./field.js").Field} Field */
 /** @typedef {import("./scale.js").Scale} Scale */
 
+const NO_PARTNER = "No station to show: a partner does not respond.";
 const RAMP_PIXELS = 480;
 const TICK_CHARACTERS = 32;
 
@@ -97,9 +100,11 @@ function symbols(field, valued, missing) {
   const states = [...valued, ...missing]
     .map((i) => field.reports?.[i]?.state)
     .filter((state) => state && state !== "ok");
-  const entries = Object.keys(STATES)
-    .filter((state) => states.includes(state))
-    .map((state) => h("span", {}, `${count(states.filter((one) => one === state).length)} `, stateBadge(state)));
+  const entries = Object.keys(STATES).flatMap((state) => {
+    const [drawn, others] = [states, field.offMap ?? []].map((all) => all.filter((one) => one === state).length);
+    const remark = others > 0 && ` (${count(others)} not on the map)`;
+    return drawn + others ? h("span", {}, `${count(drawn + others)} `, stateBadge(state), remark) : [];
+  });
   const empty = missing.filter((i) => !["silent", "unavailable"].includes(field.reports?.[i]?.state ?? "")).length;
   const ring = h("svg", { width: 10, height: 10, "aria-hidden": "true" }, h("circle", { cx: 5, cy: 6, r: 3 }));
   if (empty) entries.push(h("span", {}, ring, `${count(empty)} without a value`));
@@ -120,11 +125,13 @@ export function legend(field, shown, scale, open) {
   const [valued, missing] = [[], []];
   shown.forEach((one, i) => one && (field.value[i] === null ? missing : valued).push(i));
   if (!field.station.length) {
-    if (field.peers?.some(({ state }) => !["OK", "DUPLICATE"].includes(state)))
-      return [h("p", {}, "No station to show: a partner does not respond.")];
+    if (missingClusters(field.peers).length) return [h("p", {}, NO_PARTNER)];
     import("../stations/first-steps.js")
       .then(({ emptyMap }) => emptyMap())
-      .then((advice) => emptyAdvice.replaceChildren(advice));
+      .then(
+        (advice) => emptyAdvice.replaceChildren(advice),
+        (failure) => emptyAdvice.replaceChildren(errorMessage(failure)),
+      );
     return [emptyAdvice];
   }
   const today = TODAY.includes(field.variable);
@@ -136,7 +143,9 @@ export function legend(field, shown, scale, open) {
   const caption = h("figcaption", {}, h("strong", {}, title), ` ${unit(field.unit)}`);
   if (!scale) {
     const text = !missing.length
-      ? "This network has no station with a position."
+      ? missingClusters(field.peers).length
+        ? NO_PARTNER
+        : "This network has no station with a position."
       : today
         ? "No station that is reporting has a value today."
         : `No station reported this in the ${span(field.within * 60)} before ${time}.`;

@@ -1,7 +1,7 @@
 /** The map page: its controls, its updates, and the station that is open. */
 
 import { iso, localTime, parseLocal, parseTime, siteTime, siteZone } from "../common/time.js";
-import { askPartial, showPartial } from "../common/ask.js";
+import { askPartial, send, showPartial } from "../common/ask.js";
 import { TODAY, TOTAL_DAYS, USUAL, address, isTotal } from "../begin.js";
 import { now } from "../common/clock.js";
 import { inNetwork, loadField, stationKey, withOverview } from "./field.js";
@@ -11,6 +11,7 @@ import { StationMap } from "./map.js";
 import { Markers } from "./markers.js";
 import { formatView, parseView } from "./mercator.js";
 import { noticeText } from "../common/notices.js";
+import { optional } from "../common/read-warnings.js";
 import { scale } from "./scale.js";
 import { updateScaleBar } from "./scale-bar.js";
 import { attachSearch } from "../common/search.js";
@@ -46,10 +47,17 @@ let viewTimer = 0;
 let fitted = false;
 let revealed = "";
 
-const asset = async (/** @type {string} */ name) => (await fetch(new URL(name, import.meta.url))).json();
+/** @type {(name: string) => Promise<any>} Null if it cannot be loaded. */
+const asset = (name) =>
+  optional(
+    "The background of the map",
+    send(new URL(name, import.meta.url)).then((response) => response.json()),
+    null,
+  );
 asset("../outlines.json").then(async (shapes) => {
-  map.outlines(shapes);
-  const places = await asset("../places.json");
+  if (shapes) map.outlines(shapes);
+  const places = shapes && (await asset("../places.json"));
+  if (!places) return;
   map.layers.unshift(
     new TownLayer(
       places,
@@ -309,11 +317,11 @@ async function open(refreshing) {
     panel.replaceChildren();
     return;
   }
-  const { showStation } = await import("../station/view.js");
-  if (!state.station || $("map-page").hidden) return;
+  const view = await optional("The station", import("../station/view.js"), null);
+  if (!view || !state.station || $("map-page").hidden) return;
   panel.hidden = false;
   map.redraw();
-  showStation(panel, state, go, refreshing);
+  view.showStation(panel, state, go, refreshing);
 }
 
 $("time-label").append(`, ${siteZone().label}`);

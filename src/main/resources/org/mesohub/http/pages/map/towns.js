@@ -23,14 +23,15 @@ export class TownLayer {
 
   /**
    * @param {Places} places
-   * @param {() => Promise<Places>} loadSmaller
+   * @param {() => Promise<Places | null>} loadSmaller null if they cannot be loaded
    * @param {() => void} redraw
    */
   constructor(places, loadSmaller, redraw) {
     this.#towns = project(places);
     this.#addSmaller = async () => {
       this.#addSmaller = null;
-      this.#towns = this.#towns.concat(await loadSmaller().then(project, () => []));
+      const smaller = await loadSmaller();
+      if (smaller) this.#towns = this.#towns.concat(project(smaller));
       redraw();
     };
   }

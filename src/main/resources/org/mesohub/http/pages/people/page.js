@@ -15,7 +15,7 @@ import { chooseShown, publish, unpublish } from "./publish.js";
 import { acceptInvitation, changeSharing, grantsText, inviteNode, invitePartner, removePartner } from "./partners.js";
 import { may, partnerOf, refreshSession } from "../common/session.js";
 import { siteTime } from "../common/time.js";
-import { errorMessage, note, replaceContent } from "../common/widgets.js";
+import { errorMessage, forOperator, note, replaceContent } from "../common/widgets.js";
 import { h } from "../common/words.js";
 import { call } from "../common/write.js";
 
@@ -25,8 +25,13 @@ import { call } from "../common/write.js";
 /** @typedef {{cluster: string, current?: boolean, received?: Share[]}} Peer */
 /** @typedef {{network: string, anonymous?: boolean, published?: boolean, indoorWithheld?: boolean, principals?: string[], clusters?: {cluster: string, share: Share}[]}} Readers */
 
+/** Partners join and fail, and deliveries run, while the page is open. */
+const POLL_MS = 5_000;
+
 const content = h("div");
 let loads = 0;
+let timer = 0;
+let shown = "";
 
 /** @type {(micros?: string) => string} */
 const time = (micros) => siteTime(Number(micros) / 1e6);
@@ -44,7 +49,7 @@ const section = (title, buttons, ...children) =>
     ...children,
   );
 
-/** @type {(name: string, lines: string[], detail: string, ...buttons: unknown[]) => HTMLElement} */
+/** @type {(name: string, lines: (string | HTMLElement)[], detail: string, ...buttons: unknown[]) => HTMLElement} */
 const entry = (name, lines, detail, ...buttons) =>
   h(
     "li",
@@ -53,19 +58,14 @@ const entry = (name, lines, detail, ...buttons) =>
       "div",
       {},
       h("strong", {}, name),
-      lines.map((line) => h("p", {}, line)),
+      lines.map((line) => (typeof line === "string" ? h("p", {}, line) : line)),
       h("p", { className: "fine" }, detail),
     ),
     h("div", { className: "buttons" }, buttons),
   );
 
 /** @type {(token: Token) => string[]} */
-const limitsOf = ({ groups = [], expiresUs }) => [
-  ...groups,
-  ...(expiresUs
-    ? [`until ${new Date(Number(expiresUs) / 1000).toISOString().slice(0, 16).replace("T", " ")} UTC`]
-    : []),
-];
+const limitsOf = ({ groups = [], expiresUs }) => [...groups, ...(expiresUs ? [`until ${time(expiresUs)}`] : [])];
 
 /** @type {(tokens: Token[], user: string, networks: string[], keys: import("./access.js").ConsoleKey[]) => HTMLElement} */
 function accessSection(tokens, user, networks, keys) {
@@ -181,7 +181,7 @@ function readerSection(networks = [], partners = [], peers) {
       h("th", { scope: "row" }, network),
       h(
         "td",
-        {},
+        { "data-label": "People" },
         anonymous
           ? [
               h("b", {}, "Everyone, without signing in"),
@@ -191,7 +191,7 @@ function readerSection(networks = [], partners = [], peers) {
       ),
       h(
         "td",
-        {},
+        { "data-label": "Other clusters" },
         clusters.length
           ? clusters.map(({ cluster, share }) => h("p", {}, cluster + grantsText(share)))
           : anonymous
@@ -248,7 +248,7 @@ function deliveryEntry(status) {
     [
       `${content} of ${selection.networks.join(", ")}, every ${every}, to ${destination?.url ?? "no destination"}`,
       `${content} waiting: ${backlogIsLarger ? "at least " : ""}${Number(backlog).toLocaleString("en")}`,
-      ...(failure ? [`Stopped${since}: ${failure}`] : []),
+      ...(failure ? [`Stopped${since}: its files cannot be made or sent.`, forOperator(failure)] : []),
       ...(status.warnings ?? []),
     ],
     Number(lastSuccessUs) ? `Last sent ${time(lastSuccessUs)}` : "Nothing was sent yet",
@@ -277,8 +277,12 @@ async function sections() {
     section(
       "Deliveries",
       [],
-      note(
-        "A delivery sends rows or reports to a recipient on a schedule. It is set with the command mesohub deliver.",
+      h(
+        "p",
+        { className: "fine note" },
+        "A delivery sends rows or reports to a recipient on a schedule. The server's operator ",
+        h("a", { href: "help/operations/deliveries", target: "_blank" }, "sets it up"),
+        ".",
       ),
       h("ul", { className: "entries" }, deliveries.map(deliveryEntry)),
     ),
@@ -290,16 +294,29 @@ async function sections() {
   ];
 }
 
-function load() {
-  const turn = ++loads;
-  const loading = sections().catch((failure) => [
+async function refresh() {
+  hide();
+  const turn = loads;
+  const loaded = await sections().catch((failure) => [
     errorMessage(failure),
     h("button", { type: "button", onclick: load }, "Try again"),
   ]);
-  whileLate(
-    content,
-    loading.then((loaded) => turn === loads && replaceContent(content, loaded)),
-  );
+  if (turn !== loads) return;
+  timer = window.setTimeout(poll, POLL_MS);
+  const text = loaded.map(({ textContent }) => textContent).join();
+  if (text !== shown) replaceContent(content, loaded);
+  shown = text;
+}
+
+/** A dialog returns the focus to its button, which must therefore stay. */
+function poll() {
+  if (document.hidden || document.querySelector("dialog[open]")) timer = window.setTimeout(poll, POLL_MS);
+  else refresh();
+}
+
+function load() {
+  shown = "";
+  if (!content.closest("[hidden]")) whileLate(content, refresh());
 }
 
 /** @param {HTMLElement} page */
@@ -308,4 +325,9 @@ export function show(page) {
   content.replaceChildren();
   page.replaceChildren(h("div", { className: "titled" }, h("h1", {}, "People")), content);
   load();
+}
+
+export function hide() {
+  loads++;
+  clearTimeout(timer);
 }

@@ -1,7 +1,7 @@
 /** The forms for partners and nodes: invitations, and what is shared. */
 
 import { Refused } from "../common/ask.js";
-import { copyable, formDialog } from "../common/form.js";
+import { FieldError, copyable, formDialog } from "../common/form.js";
 import { networkBoxes, paragraphs, result } from "./access.js";
 import { partnerOf } from "../common/session.js";
 import { h } from "../common/words.js";
@@ -59,12 +59,25 @@ function shareFields(networks, shares = []) {
     : [];
 }
 
-/** @type {(values: import("../common/form.js").Values) => Share[]} */
-const sharesOf = (values) =>
-  (values.networks ?? []).map((/** @type {string} */ network) => ({
+/**
+ * Throws FieldError for a grant of a network that is not shared, unless the share that had it is being ended.
+ * @type {(values: import("../common/form.js").Values, before?: Share[]) => Share[]}
+ */
+function sharesOf(values, before = []) {
+  /** @type {string[]} */
+  const networks = values.networks ?? [];
+  for (const [grant] of GRANTS) {
+    const stray = values[grant]?.find(
+      (/** @type {string} */ network) =>
+        !networks.includes(network) && !before.some((old) => old.network === network && old[grant]),
+    );
+    if (stray) throw new FieldError(grant, `they may not read ${stray}; tick it above too, or untick it here`);
+  }
+  return networks.map((network) => ({
     network,
     ...Object.fromEntries(GRANTS.map(([grant]) => [grant, Boolean(values[grant]?.includes(network))])),
   }));
+}
 
 /** @type {Field} */
 const ADDRESS = {
@@ -103,10 +116,11 @@ export const invitePartner = (networks, unnamed) =>
     submit: "Create invitation",
     async onSubmit(values) {
       const { own, cluster, address } = values;
+      const shares = sharesOf(values);
       if (own) await call("SettingsService/NameCluster", { name: own });
       const issued = await call("SettingsService/InvitePeer", {
         cluster,
-        shares: sharesOf(values),
+        shares,
         addresses: address ? [address] : [],
       });
       return invitation(issued, "Their administrator enters it under People, Accept an invitation.");
@@ -126,15 +140,16 @@ export const acceptInvitation = (networks) =>
   });
 
 /** @type {(partner: Partner, networks: string[]) => Promise<boolean>} */
-export const changeSharing = ({ cluster, shares = [] }, networks) =>
-  formDialog(`Share with ${cluster}`, {
+export function changeSharing({ cluster, shares: offered = [] }, networks) {
+  let shares = offered;
+  return formDialog(`Share with ${cluster}`, {
     fields: shareFields(
       networks.filter((network) => partnerOf(network) !== cluster),
       shares,
     ),
     submit: "Save",
     async onSubmit(values) {
-      const wanted = sharesOf(values);
+      const wanted = sharesOf(values, offered);
       const ended = shares.map(({ network }) => network).filter((network) => !values.networks.includes(network));
       const changed = wanted.filter(
         (one) =>
@@ -152,6 +167,7 @@ export const changeSharing = ({ cluster, shares = [] }, networks) =>
       return notes.length > 0 && result(h("p", {}, "Saved."), notes);
     },
   });
+}
 
 /** @param {Partner} partner */
 export const removePartner = ({ cluster }) =>

@@ -2,11 +2,13 @@
 
 import uPlot from "../uplot.js";
 import { DOT, RING, drawArrows, drawBand, drawLevel, drawShade, drawSpans, drawSymbols } from "./chart-marks.js";
+import { attachKeys } from "./chart-keys.js";
 import { attachDrag, highlight, selectionBand } from "./chart-select.js";
 import { MARKS, MARK_NAMES } from "./marks.js";
+import { clockText } from "./sheet.js";
 import { wholeDays } from "../common/range.js";
 import { COVERAGE_MIN, dueUntil } from "../common/statistics.js";
-import { DAY, HOUR, MONTHS, localDate, localTime, periodText } from "../common/time.js";
+import { DAY, HOUR, MONTHS, localDate, localTime, offsetNearChange, periodText } from "../common/time.js";
 import { percent, quantity } from "../common/widgets.js";
 import { h, number, unit } from "../common/words.js";
 
@@ -71,12 +73,6 @@ customElements.define("time-chart", ChartElement);
 /** @type {(spec: Chart, context: Context) => HTMLElement} */
 export function chart(spec, context) {
   const element = new ChartElement();
-  /** @type {uPlot.AlignedData[]} */
-  const tables = spec.traces.map(({ points }) => [points.map(([time]) => time), points.map(([, value]) => value)]);
-  const data = uPlot.join(
-    tables,
-    tables.map(() => [NULL_EXPAND, NULL_EXPAND]),
-  );
   const { range, select } = context;
   const band = selectionBand();
 
@@ -94,7 +90,14 @@ export function chart(spec, context) {
   }
 
   element.create = (width) => {
+    /** @type {uPlot.AlignedData[]} */
+    const tables = spec.traces.map(({ points }) => [points.map(([time]) => time), points.map(([, value]) => value)]);
+    const data = uPlot.join(
+      tables,
+      tables.map(() => [NULL_EXPAND, NULL_EXPAND]),
+    );
     const plot = new uPlot(options(spec, context, width), data, element);
+    attachKeys(plot, spec.title);
     if (select) attachDrag(plot.over, band, range, onSelect);
     return plot;
   };
@@ -222,7 +225,7 @@ function options(spec, context, width) {
   const timeLabel = (/** @type {number} */ time) =>
     periods.length
       ? (periods.find(({ start, end }) => start <= time && time < end)?.period ?? localDate(time, zone))
-      : localTime(time, zone);
+      : clockText(time, zone) + offsetNearChange(time, zone);
   return {
     width,
     height: spec.height ?? 125,

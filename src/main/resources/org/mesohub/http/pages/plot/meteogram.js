@@ -8,6 +8,7 @@ import {
   columnLabel,
   companion,
   gapSeconds,
+  isInRange,
   mainColumn,
   numberCount,
   numericRows,
@@ -28,7 +29,6 @@ import {
   sum,
 } from "../common/statistics.js";
 import { qualityNotes, seriesLabel } from "./table.js";
-import { HOUR } from "../common/time.js";
 import { emptyState, note, percent, quantity } from "../common/widgets.js";
 import { variable } from "../common/words.js";
 
@@ -100,7 +100,7 @@ const NOTHING = "Nothing to plot in this range. Try All, or look at Table and Av
 
 /**
  * The /stats parameters of a station's aggregated meteogram.
- * @type {(station: import("../common/search.js").Station, every: string) => Record<string, string>}
+ * @type {(station: {variables: string[]}, every: string) => Record<string, string>}
  */
 export function aggregation({ variables }, every) {
   const ids = PANELS.flatMap((panel) => (panel.bars ? [] : panel.ids)).filter(
@@ -110,7 +110,7 @@ export function aggregation({ variables }, every) {
   return {
     every,
     var: [...ids, ...ids.flatMap((id) => dailyExtremes(id, variables)), ...(totals ? ["precipitation"] : [])].join(),
-    stat: `min,mean,max,count${totals ? ",sum" : ""}`,
+    stat: `min,mean,max,count${totals ? ",sum,trace" : ""}`,
   };
 }
 
@@ -220,10 +220,9 @@ async function totalRemark(context) {
 
 /** @type {(context: Context) => Promise<HTMLElement[]>} */
 async function reported(context) {
-  const range = { ...context.range, to: context.range.to + 1 }; // with the amounts that close the last day
   const [total, ...all] = await Promise.all([
     totalRemark(context),
-    ...context.stations.map((station) => reports(station, { ...context, range })),
+    ...context.stations.map((station) => reports(station, context)),
   ]);
   const charts = reportCharts(all, context, total);
   return [
@@ -266,14 +265,13 @@ function reportPoints(series, column) {
 }
 
 /**
- * The points and symbols of a column. An amount counts where it ends, as in the range's total.
+ * The points and symbols of a column.
  * @type {(series: Series, column: Column, range: Context["range"]) => Pick<Trace, "points" | "corrected" | "omitted">}
  */
-export function plotted(series, column, { from, to }) {
+export function plotted(series, column, range) {
   const { time, corrections } = series;
-  const shift = Number(column.variable === PRECIPITATION && column.interval > 0 && column.interval <= HOUR);
   /** @type {<P extends [number, number | null]>(points: P[]) => P[]} */
-  const inRange = (points) => points.filter(([at]) => from + shift <= at && at <= to + shift);
+  const inRange = (points) => points.filter(([at]) => isInRange(at, column, range));
   return {
     points: inRange(reportPoints(series, column)),
     corrected: inRange(
@@ -310,8 +308,8 @@ async function aggregated(context, every) {
       });
       const label = prefix + seriesLabel(data[0].variable);
       if (panel.bars) return [trace(`${prefix}Total`, station ? "line" : "bars", "sum")];
-      if (id === "wind_speed_of_gust") return [trace(`${label}, max`, "line", "max")];
-      return [trace(label, "line", "mean"), trace("min", "low", "min"), trace("max", "high", "max")];
+      if (id === "wind_speed_of_gust") return [trace(`${label}, highest`, "line", "max")];
+      return [trace(label, "line", "mean"), trace("lowest", "low", "min"), trace("highest", "high", "max")];
     });
     const main = lines.filter(({ id }) => id === lines[0].id);
     const total = panel.bars
@@ -355,7 +353,7 @@ async function aggregated(context, every) {
       dragHint(context),
       OF_SUMMARY,
       "Values that failed a quality check or are flagged bad are omitted.",
-      !context.edits && "Without a token, flags are marked only in ranges of up to 31 days.",
+      !context.edits && "Unless you sign in, flags are marked only in ranges of up to 31 days.",
       all.flatMap((periods) => [...bySeries(periods)]).length > shown && "Table has further series.",
     ),
   ];

@@ -2,17 +2,16 @@
 
 import { covers, isGauge, measurand } from "./marks.js";
 import { periodForm } from "./period-form.js";
+import { showDialog } from "../common/dialog.js";
 import { latestReport } from "../common/range.js";
-import { numberCount, reports } from "../common/series.js";
+import { SITE_VARIABLES, numberCount, reports } from "../common/series.js";
 import { present, titleOf } from "../station/fields.js";
 import { DAY } from "../common/time.js";
 import { unitOf } from "../common/units.js";
-import { VARIABLES, h } from "../common/words.js";
+import { VARIABLES } from "../common/words.js";
 
 /** @typedef {import("./marks.js").Measurand} Measurand */
 /** @typedef {import("../station/view.js").Context} Context */
-
-const COORDINATES = ["latitude", "longitude", "surface_altitude"];
 
 /** @type {(context: Context) => Promise<Measurand[]>} The sensors at the end of the range, and all other stored variables; the usual ones first. */
 export async function measurandsOf(context) {
@@ -36,7 +35,7 @@ export async function measurandsOf(context) {
       sensor: null,
     }));
   const all = [...recent, ...others].filter(
-    ({ variable }) => !COORDINATES.includes(variable) && !variable.endsWith("_qc"),
+    ({ variable }) => !SITE_VARIABLES.includes(variable) && !variable.endsWith("_qc"),
   );
   const rank = (/** @type {Measurand} */ { variable }) => [...Object.keys(VARIABLES), variable].indexOf(variable);
   // A rule for a variable includes its extremes.
@@ -58,19 +57,5 @@ export async function periodDialog(action, context) {
   const title = `${action === "flag" ? "Flag" : "Calibrate"}: ${titleOf(context.stations[0])}`;
   const { from, to } = action === "flag" ? context.range : { from: present(), to: Infinity };
   const selection = { range: { from: from - (from % 60), to }, aggregated: false, measurands, highlight() {}, action };
-  /** @type {HTMLDialogElement} */
-  const dialog = h(
-    "dialog",
-    { className: "form-dialog", ariaLabel: title },
-    h("h2", {}, title),
-    periodForm(selection, context, (saved) => dialog.close(saved)),
-  );
-  document.body.append(dialog);
-  dialog.showModal();
-  return new Promise((resolve) => {
-    dialog.onclose = () => {
-      dialog.remove();
-      resolve(dialog.returnValue);
-    };
-  });
+  return showDialog(title, (close) => periodForm(selection, context, close));
 }

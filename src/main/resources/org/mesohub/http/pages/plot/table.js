@@ -1,11 +1,11 @@
-/** A station's values as tables, newest first. */
+/** Values as tables, newest first. */
 
 import { LABELS } from "../common/dictionary.js";
-import { MARK_NAMES, periodSpans, seriesMeasurand } from "./marks.js";
+import { ROWS, clockText, keysOf, titleOf } from "./sheet.js";
 import { columnLabel } from "../common/series.js";
-import { OF_SUMMARY, bySeries, isSeriesOf, sum } from "../common/statistics.js";
-import { localTime } from "../common/time.js";
-import { emptyState, note, percent } from "../common/widgets.js";
+import { isSeriesOf, quantityOf, sum } from "../common/statistics.js";
+import { localTime, offsetNearChange } from "../common/time.js";
+import { emptyState, note } from "../common/widgets.js";
 import { count, h, number, reading, unit, variable } from "../common/words.js";
 
 /** @typedef {import("../common/series.js").Series} Series */
@@ -18,18 +18,12 @@ const cell = (value, code = "") =>
   typeof value === "string" ? value : reading(value, code) === "T" ? "T" : number(value);
 
 /**
- * "Temperature, 1h" for `air_temperature_1h`.
+ * "Temperature, 1 h" for `air_temperature_1h`.
  * @param {string} name
  */
 export function seriesLabel(name) {
-  const id = [...LABELS.keys()].find((one) => isSeriesOf(name, one));
-  return id
-    ? variable(id) +
-        name
-          .slice(id.length)
-          .replace(/_(\d+)$/, "_sensor $1")
-          .replaceAll("_", ", ")
-    : variable(name);
+  const id = [...LABELS.keys(), "precipitation"].find((one) => isSeriesOf(name, one));
+  return id ? columnLabel(quantityOf(name, id)) : variable(name);
 }
 
 /**
@@ -71,7 +65,16 @@ function pagedTable(headings, rows, cells) {
       headings.map(([name, detail]) => h("th", { scope: "col" }, name, h("small", {}, detail))),
     ),
   );
-  return h("div", {}, h("div", { className: "values", tabIndex: 0 }, h("table", {}, head, body)), more);
+  return h(
+    "div",
+    {},
+    h(
+      "div",
+      { className: "values", tabIndex: 0, role: "group", ariaLabel: "Table of values" },
+      h("table", {}, head, body),
+    ),
+    more,
+  );
 }
 
 /**
@@ -92,72 +95,24 @@ export function rememberTables(parent) {
       });
 }
 
-/** @type {(words: string[]) => HTMLElement[]} */
-const markWords = (words) => words.map((word) => h("em", { className: "mark" }, ` ${word}`));
-
-/**
- * The cells of a column by row. A value that is flagged as bad is struck out.
- * @type {(column: import("../common/series.js").Column) => (row: number) => (string | HTMLElement)[]}
- */
-function reportCells(column) {
-  const bad = new Map(column.bad?.map((row, i) => [row, column.badValues[i]]));
-  return (row) => [
-    bad.has(row) ? h("s", {}, cell(bad.get(row), column.unit)) : cell(column.values[row], column.unit),
-    ...markWords(MARK_NAMES.filter((mark) => column[mark]?.includes(row))),
-  ];
-}
-
-/** @type {(series: Series, zone: Zone) => HTMLElement[]} */
-export function reportTable(series, zone) {
-  const { time } = series;
-  const columns = series.columns.filter(({ variable: id }) => id !== "failed_checks"); // each cell has its own marks
-  const cells = columns.map(reportCells);
-  return [
-    pagedTable(
-      [["Time", zone.label], ...columns.map((column) => [columnLabel(column), unit(column.unit)])],
-      [...time.keys()],
-      (row) => [localTime(time[row], zone), ...cells.map((of) => of(row))],
-    ),
-    ...qualityNotes(series, zone, ""),
-  ];
-}
-
-/** @type {(name: string) => string[]} What a table shows of each period of a series. */
-export const periodStatistics = (name) => (name === "precipitation" ? ["sum"] : ["min", "mean", "max"]);
-
-/** @type {(periods: import("../common/statistics.js").Period[], every: string, station: import("../common/search.js").Station, context: import("../station/view.js").Context) => HTMLElement[]} */
-export function periodTable(periods, every, station, context) {
-  const bounds = new Map(periods.map((period) => [period.period, period]));
-  const columns = [...bySeries(periods)].flatMap(([name, series]) => {
-    const byLabel = new Map(series.map((period) => [period.period, period]));
-    const spans = periodSpans(series, seriesMeasurand(station, series[0]), context);
-    const marks = (/** @type {string} */ label) => {
-      const { start = 0, end = 0 } = bounds.get(label) ?? {};
-      return markWords(
-        MARK_NAMES.filter((mark) =>
-          spans.some((span) => span.mark === mark && span.from < end && span.to >= start),
-        ).map((mark) => `${mark} values`),
-      );
-    };
-    return [
-      ...periodStatistics(name).map((stat) => ({
-        heading: [seriesLabel(name), `${stat}, ${unit(series[0].unit)}`],
-        text: (/** @type {string} */ label) => cell(byLabel.get(label)?.stat[stat]),
-      })),
-      {
-        heading: [seriesLabel(name), "coverage"],
-        text: (/** @type {string} */ label) => [percent(byLabel.get(label)?.coverage ?? 0), ...marks(label)],
-      },
-    ];
-  });
-  const labels = [...bounds.keys()].sort();
-  return [
-    pagedTable([["Period", every], ...columns.map(({ heading }) => heading)], labels, (label) => [
-      label,
-      ...columns.map(({ text }) => text(label)),
-    ]),
-    note(`A ${every} without data has no row. Ranges of up to 31 days list every report and variable.`, OF_SUMMARY),
-  ];
+/** @type {(sheet: import("./sheet.js").Sheet, zone: Zone) => HTMLElement} A value that is flagged as bad is struck out. */
+export function sheetTable(sheet, zone) {
+  const { heading, isInstant, hasZone, keepsOrder } = ROWS[sheet.rows];
+  const keys = keysOf(sheet);
+  return pagedTable(
+    [[heading, hasZone ? zone.label : ""], ...sheet.columns.map((column) => [titleOf(column), unit(column.unit)])],
+    keepsOrder ? keys.toReversed() : keys,
+    (key) => [
+      isInstant ? clockText(Number(key), zone) + offsetNearChange(Number(key), zone) : String(key),
+      ...sheet.columns.map(({ cells, unit: code }) => {
+        const { value, bad, marks = [] } = cells.get(key) ?? {};
+        return [
+          bad === undefined ? cell(value, code) : h("s", {}, cell(bad, code)),
+          ...marks.map((mark) => h("em", { className: "mark" }, ` ${mark}`)),
+        ];
+      }),
+    ],
+  );
 }
 
 /**

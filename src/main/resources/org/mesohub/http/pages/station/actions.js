@@ -89,6 +89,7 @@ export function stationActions() {
     if (isOpen) return;
     isOpen = true;
     menu.open = false;
+    menu.firstElementChild.focus(); // the dialog returns the focus to where it was
     outcome.replaceChildren();
     try {
       const changed = await open(context.stations[0].key, context);
@@ -112,7 +113,9 @@ export function stationActions() {
     h("div", { className: "card floating" }, buttons),
   );
   menu.addEventListener("keydown", (/** @type {KeyboardEvent} */ { key }) => {
-    menu.open &&= key !== "Escape";
+    if (key !== "Escape") return;
+    menu.open = false;
+    menu.firstElementChild.focus();
   });
   menu.addEventListener("focusout", (/** @type {FocusEvent} */ { relatedTarget }) => {
     menu.open &&= !relatedTarget || menu.contains(relatedTarget);

@@ -1,6 +1,7 @@
 /** Daily temperature extremes against the station's own normals and records. */
 
 import { chart, coverageTrace, periodPoints } from "../plot/chart.js";
+import { periodColumns } from "../plot/columns.js";
 import { periodSpans, seriesMeasurand } from "../plot/marks.js";
 import {
   COVERAGE_MIN,
@@ -56,9 +57,8 @@ export async function climate(station, context) {
   const periods = await statistics(station, context, { var: ID, stat: "min,max,count" });
   const days = bySeries(periods).get(ID) ?? mainSeries(periods, ID);
   if (!days.some(({ stat }) => "min" in stat || "max" in stat)) {
-    return [
-      emptyState("No daily highs or lows in this range. Table has monthly values, daily means and single readings."),
-    ];
+    const text = "No daily highs or lows in this range. Table has monthly values, daily means and single readings.";
+    return { elements: [emptyState(text)] };
   }
   const [{ variable, unit }] = days;
   const normals = await normalsOf(station, variable, context);
@@ -66,33 +66,34 @@ export async function climate(station, context) {
   const years = station.basePeriod?.replace("-", "–");
   const hasNormals = days.some((day) => normalOf(day)?.max !== undefined);
 
-  /** @type {(label: string, style: Trace["style"], colour: string, value: (day: Period) => number | undefined) => Trace} */
-  const trace = (label, style, colour, value) => ({
-    label,
-    style,
-    colour,
-    points: periodPoints(days, value, context.range),
-  });
+  /** @type {[isKnown: unknown, string, Trace["style"], colour: string, (day: Period) => number | undefined][]} */
+  const all = [
+    [true, "High", "line", "--warm", ({ stat }) => stat.max],
+    [true, "Low", "line", "--cool", ({ stat }) => stat.min],
+    [hasNormals, "Normal low", "low", "--wind", (day) => normalOf(day)?.min],
+    [hasNormals, "Normal high", "high", "--wind", (day) => normalOf(day)?.max],
+    [years, "Record low", "low", "--silent", (day) => normalOf(day)?.record_min],
+    [years, "Record high", "high", "--silent", (day) => normalOf(day)?.record_max],
+  ];
+  const lines = all.filter(([isKnown]) => isKnown);
   const traces = [
-    trace("High", "line", "--warm", ({ stat }) => stat.max),
-    trace("Low", "line", "--cool", ({ stat }) => stat.min),
-    ...(hasNormals
-      ? [
-          trace("Normal low", "low", "--wind", (day) => normalOf(day)?.min),
-          trace("Normal high", "high", "--wind", (day) => normalOf(day)?.max),
-        ]
-      : []),
-    ...(years
-      ? [
-          trace("Record low", "low", "--silent", (day) => normalOf(day)?.record_min),
-          trace("Record high", "high", "--silent", (day) => normalOf(day)?.record_max),
-        ]
-      : []),
+    ...lines.map(([, label, style, colour, value]) => ({
+      label,
+      style,
+      colour,
+      points: periodPoints(days, value, context.range),
+    })),
     coverageTrace(days, context.range),
   ];
   const source = days[0].basis?.split(" ")[0].replace(/_(min|max)imum/, "") ?? "air_temperature";
   const thermometer = seriesMeasurand(station, { variable: source, unit });
-  return [
+  const spans = periodSpans(days, thermometer, context);
+  const { figure, coverage } = periodColumns(station, days, context);
+  const columns = [
+    ...lines.map(([, label, , , value]) => figure(label, unit, value)),
+    coverage(thermometer.label, spans),
+  ];
+  const elements = [
     figures([
       extreme("Highest", days, "max"),
       extreme("Lowest", days, "min"),
@@ -107,7 +108,7 @@ export async function climate(station, context) {
         traces,
         series: [days],
         measurands: [thermometer],
-        spans: periodSpans(days, thermometer, context),
+        spans,
       },
       context,
     ),
@@ -122,6 +123,7 @@ export async function climate(station, context) {
       `Orange on the axis: under ${percent(COVERAGE_MIN)} coverage.`,
     ),
   ];
+  return { elements, sheet: { rows: "day", columns } };
 }
 
 /** @type {(label: string, days: Period[], name: "min" | "max") => string[]} */

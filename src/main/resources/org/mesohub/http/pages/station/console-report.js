@@ -1,13 +1,13 @@
 /** Finds the reports that were sent with one key. */
 
-import { refusal, unreachable, url } from "../common/ask.js";
 import { address } from "../begin.js";
+import { messages } from "../common/edits.js";
 import { reserved } from "../common/late.js";
 import { DAY, localTime, parseTime } from "../common/time.js";
 import { displayUnits } from "../common/units.js";
 import { errorMessage, figures, quantity } from "../common/widgets.js";
 import { h, number, variable } from "../common/words.js";
-import { authorized, call } from "../common/write.js";
+import { call } from "../common/write.js";
 
 /** @typedef {{id: string, network: string, station: string, principal: string, afterCommit?: string, createdUs: string, createdBy: string}} ConsoleInfo */
 /** @typedef {{commit: string, timeUs: string}} Commit */
@@ -32,36 +32,16 @@ export const lastCommit = async ({ principal, afterCommit }) =>
  * The row that a commit has stored, if its time is within two days of the commit's.
  * @type {(info: ConsoleInfo, commit: Commit) => Promise<{columns: {variable: string, label: string, unit?: string}[], row?: Record<string, any>}>}
  */
-const storedBy = ({ network, station }, { commit, timeUs }) =>
-  authorized(async (credentials) => {
-    const selection = { stations: [`${network}/${station}`], fromUs: String(Number(timeUs) - 2 * DAY * 1e6) };
-    const body = JSON.stringify({
-      selection,
-      history: true,
-      scope: "SCOPE_LOCAL",
-      units: displayUnits(address().shown.units),
-    });
-    const headers = { ...credentials, "content-type": "application/json" };
-    const response = await fetch(url("mesohub.v1.ObservationService/Query"), { method: "POST", headers, body }).catch(
-      () => {
-        throw unreachable();
-      },
-    );
-    if (!response.ok) throw await refusal(response);
-    const lines = (await response.text())
-      .trim()
-      .split("\n")
-      .map((line) => JSON.parse(line));
-    const at = lines.findIndex((line) => String(line.commit) === commit && line.source === "console");
-    return {
-      columns:
-        lines
-          .slice(0, at)
-          .filter((line) => line.header)
-          .at(-1)?.header.columns ?? [],
-      row: lines[at],
-    };
+async function storedBy({ network, station }, { commit, timeUs }) {
+  const lines = await messages("ObservationService/Query", {
+    selection: { stations: [`${network}/${station}`], fromUs: String(Number(timeUs) - 2 * DAY * 1e6) },
+    history: true,
+    scope: "SCOPE_LOCAL",
+    units: displayUnits(address().shown.units),
   });
+  const at = lines.findIndex((line) => String(line.commit) === commit && line.source === "console");
+  return { columns: lines.slice(0, at).findLast((line) => line.header)?.header.columns ?? [], row: lines[at] };
+}
 
 /** @type {(info: ConsoleInfo, commit: Commit, zone: Zone) => Promise<HTMLElement>} */
 async function report(info, commit, zone) {

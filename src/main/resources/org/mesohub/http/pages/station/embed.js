@@ -2,7 +2,8 @@
 
 import { latestOf, weatherTiles } from "./weather.js";
 import { siteName, siteUnits } from "../common/site.js";
-import { Refused, refusal, unreachable } from "../common/ask.js";
+import { send } from "../common/ask.js";
+import { Refused, refusedByPage } from "../common/refused.js";
 import { now, setClock } from "../common/clock.js";
 import { reportCharts } from "../plot/meteogram.js";
 import { seriesParams } from "../common/series.js";
@@ -24,13 +25,13 @@ const main = /** @type {HTMLElement} */ (document.querySelector("main"));
 /** @type {import("./find.js").Get} */
 async function get(path, params) {
   const address = new URL(`${path}?${new URLSearchParams(params)}`, ROOT);
-  const response = await fetch(address, { credentials: "omit", signal: AbortSignal.timeout(REFRESH_MS / 2) }).catch(
-    () => {
-      throw unreachable();
+  const response = await send(address, { credentials: "omit", signal: AbortSignal.timeout(REFRESH_MS / 2) }).catch(
+    (failure) => {
+      throw [401, 403].includes(failure.status)
+        ? refusedByPage(failure.status, "This station's data are not public.")
+        : failure;
     },
   );
-  if ([401, 403].includes(response.status)) throw new Refused(response.status, "This station's data are not public.");
-  if (!response.ok) throw await refusal(response);
   return setClock(response).json();
 }
 

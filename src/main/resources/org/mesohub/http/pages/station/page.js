@@ -3,6 +3,7 @@
 import { site, titleOf } from "../common/site.js";
 import { address } from "../begin.js";
 import { historyOf, networkOf } from "../common/edits.js";
+import { optional } from "../common/read-warnings.js";
 import { stationView } from "./view.js";
 import { stationActions } from "./actions.js";
 import { historyLists } from "./history.js";
@@ -99,21 +100,22 @@ function reportCard() {
 function shareCard() {
   const offers = h("div", { className: "columns" });
   let live = true;
-  /** @type {Promise<boolean> | undefined} */
+  /** @type {boolean | undefined} */
   let restricted;
   let rendered = "";
 
   /** @param {Context} context */
   async function update(context) {
-    restricted ??= needsToken(context.stations[0].key).catch(() => {
-      restricted = undefined;
-      return false;
-    });
+    restricted ??= await optional(
+      "Whether visitors may see this station",
+      needsToken(context.stations[0].key),
+      undefined,
+    );
     const onLive = (/** @type {boolean} */ chosen) => {
       live = chosen;
       update(context);
     };
-    const elements = shareOffers(context, { restricted: await restricted, live, onLive });
+    const elements = shareOffers(context, { restricted: Boolean(restricted), live, onLive });
     const version = JSON.stringify([elements.map(({ textContent }) => textContent), context.range]);
     if (version !== rendered) replaceContent(offers, elements);
     rendered = version;

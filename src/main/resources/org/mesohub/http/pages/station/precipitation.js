@@ -1,10 +1,11 @@
 /** Precipitation totals and their accumulation. */
 
+import { amounts, rainColumns } from "../charts/rain.js";
 import { chart, coverageTrace, periodPoints } from "../plot/chart.js";
 import { periodSpans, seriesMeasurand } from "../plot/marks.js";
 import { columnText } from "../common/notices.js";
 import { daysIn } from "../common/range.js";
-import { COVERAGE_MIN, TOTAL_COVERAGE_MIN, coverageOf, mainSeries, statistics } from "../common/statistics.js";
+import { COVERAGE_MIN, TOTAL_COVERAGE_MIN, coverageOf } from "../common/statistics.js";
 import { emptyState, figures, note, percent, quantity } from "../common/widgets.js";
 import { count } from "../common/words.js";
 
@@ -14,17 +15,17 @@ const DAILY_DAYS_MAX = 370;
 export async function precipitation(station, context) {
   const { range } = context;
   const every = daysIn(range) > DAILY_DAYS_MAX ? "month" : "day";
-  const periods = await statistics(station, context, { var: "precipitation", stat: "sum,trace,count", every });
-  const series = mainSeries(periods, "precipitation").filter(({ stat }) => "sum" in stat);
-  if (!series.length) return [emptyState("No precipitation reports in this range. That does not mean it was dry.")];
+  const series = await amounts(station, context, every);
+  if (!series.length)
+    return { elements: [emptyState("No precipitation reports in this range. That does not mean it was dry.")] };
 
   const [{ unit }] = series;
   const coverage = coverageOf(series, range);
   const wet = series.filter(({ stat }) => stat.sum > 0).sort((a, b) => b.stat.sum - a.stat.sum);
   const traceOnly = series.filter(({ stat }) => stat.trace).length;
   const bases = new Set(series.flatMap(({ basis }) => basis?.split(" ") ?? []));
-  let total = 0;
-  const accumulated = periodPoints(series, ({ stat }) => (total += stat.sum), range);
+  const total = series[series.length - 1].stat.accumulated;
+  const accumulated = periodPoints(series, ({ stat }) => stat.accumulated, range);
   const gauge = seriesMeasurand(station, series[0]);
   const common = {
     unit,
@@ -33,7 +34,7 @@ export async function precipitation(station, context) {
     measurands: [gauge],
     spans: periodSpans(series, gauge, context),
   };
-  return [
+  const elements = [
     figures([
       ["Total", !total && traceOnly ? "Trace" : quantity(total, unit), coverage < 1 ? "incomplete" : ""],
       [
@@ -85,4 +86,5 @@ export async function precipitation(station, context) {
         .join(", ")}.`,
     ),
   ];
+  return { elements, sheet: { rows: every, columns: rainColumns(station, series, every, context) } };
 }

@@ -1,6 +1,7 @@
 /** The wind rose. */
 
 import { coverageOf, mainSeries, statistics, sum } from "../common/statistics.js";
+import { ownerOf } from "../plot/columns.js";
 import { seriesLabel } from "../plot/table.js";
 import { unitOf } from "../common/units.js";
 import { colourKey, emptyState, figures, note, percent, quantity } from "../common/widgets.js";
@@ -29,7 +30,7 @@ export async function windRose(station, context) {
     speeds: speeds.slice(1).join(),
   });
   const [wind] = mainSeries(periods, "wind_speed");
-  if (!wind) return [emptyState("No wind reports in this range.")];
+  if (!wind) return { elements: [emptyState("No wind reports in this range.")] };
 
   const { stat } = wind;
   const counts = COMPASS.map((point) => speeds.map((speed) => stat[`rose_${point}_${speed}`] ?? 0));
@@ -40,7 +41,26 @@ export async function windRose(station, context) {
   const classes = speeds.map(
     (speed, i) => `${i + 1 < speeds.length ? `${speed}–${speeds[i + 1]}` : `≥ ${speed}`} ${unit(wind.unit)}`,
   );
-  return [
+  /** @type {(label: string, entries: [string, number][]) => import("../plot/sheet.js").Column} */
+  const shares = (label, entries) => ({
+    station: ownerOf(station, context),
+    label,
+    unit: "%",
+    cells: new Map(entries.map(([key, n]) => [key, { value: (100 * n) / total }])),
+  });
+  const columns = [
+    ...classes.map((label, j) =>
+      shares(
+        label,
+        COMPASS.map((point, i) => [point, counts[i][j]]),
+      ),
+    ),
+    shares("All speeds", [
+      ...COMPASS.map((point, i) => /** @type {[string, number]} */ ([point, bySector[i]])),
+      ["Calm", calms],
+    ]),
+  ];
+  const elements = [
     figures([
       ["Prevailing", most ? COMPASS[bySector.indexOf(most)] : "–", most ? `${percent(most / total)} of reports` : ""],
       ["Mean speed", quantity(stat.mean, wind.unit)],
@@ -64,6 +84,7 @@ export async function windRose(station, context) {
       stat.count > total && `${count(stat.count - total)} more have no direction.`,
     ),
   ];
+  return { elements, sheet: { rows: "direction", columns: total ? columns : [] } };
 }
 
 /** @type {(radius: number, degrees: number) => number[]} */

@@ -1,6 +1,6 @@
 /** Links and HTML that show a station on other sites. None of them carries a token. */
 
-import { token, url } from "../common/ask.js";
+import { send, token, url } from "../common/ask.js";
 import { now } from "../common/clock.js";
 import { daysIn } from "../common/range.js";
 import { may, partnerOf } from "../common/session.js";
@@ -46,10 +46,13 @@ const attribute = (text) =>
  */
 export async function needsToken(key) {
   if (!token()) return false;
-  const { status } = await fetch(url("pages/series", { station: key, hours: 0.01, partial: "allow" }), {
-    credentials: "omit",
-  });
-  return status === 401 || status === 403;
+  return send(url("pages/series", { station: key, hours: 0.01, partial: "allow" }), { credentials: "omit" }).then(
+    () => false,
+    (failure) => {
+      if (![401, 403].includes(failure.status)) throw failure;
+      return true;
+    },
+  );
 }
 
 /** @param {string} network */

@@ -4,8 +4,9 @@ import { isVisitor } from "../common/session.js";
 import { ageText, otherDayStart } from "./weather.js";
 import { now } from "../common/clock.js";
 import { withFindingsIn } from "../common/overview-request.js";
+import { optional } from "../common/read-warnings.js";
 import { sitedAt } from "../common/search.js";
-import { stateBadge } from "../common/states.js";
+import { doubtText, stateBadge } from "../common/states.js";
 import { UTC, localDate, localTime, parseTime, stationZone } from "../common/time.js";
 import { isEnglish } from "../common/units.js";
 import { note } from "../common/widgets.js";
@@ -33,9 +34,11 @@ export function stationAddress(page, state) {
  * @type {(station: Station, units: string, get: import("./find.js").Get) => Promise<Health | null>}
  */
 export async function healthOf({ key }, units, get) {
-  const overview = await get("overview.json", { station: key, units, wait: "0", scope: "all" }).then(
-    (one) => withFindingsIn(one, units),
-    () => null,
+  const loading = get("overview.json", { station: key, units, wait: "0", scope: "all" });
+  const overview = await optional(
+    "The state of the station",
+    loading.then((one) => withFindingsIn(one, units)),
+    null,
   );
   const row = overview?.stations[0];
   return row ? { ...row, peer: row.cluster === overview.cluster ? "" : row.cluster, units: overview.units } : null;
@@ -48,6 +51,7 @@ export function statusLine(station, health, zone) {
     "p",
     { className: "status" },
     health && h("strong", { className: "health", "data-state": health.state }, stateBadge(health.state)),
+    health?.state === "suspect" && isVisitor() && ` ${doubtText(health)}`,
     health?.maintenance_until &&
       ` In maintenance until ${localTime(parseTime(health.maintenance_until), zone)} ${zone.label}.`,
     last === null

@@ -3,12 +3,11 @@
 import { awaitedSeason, seasonTiles } from "./season.js";
 import { latestOf, weatherTiles } from "./weather.js";
 import { now } from "../common/clock.js";
-import { Refused, ask, askPartial, logIn, showPartial } from "../common/ask.js";
+import { Refused, ask, askPartial, logIn, missingClusters, showPartial } from "../common/ask.js";
 import { availability } from "./availability.js";
 import { climate } from "./climate.js";
-import { listEdits, networkOf } from "../common/edits.js";
+import { editsToMark, networkOf } from "../common/edits.js";
 import { whileLate } from "../common/late.js";
-import { aggregation } from "../plot/meteogram.js";
 import { PeriodEditor } from "../plot/period-form.js";
 import { precipitation } from "./precipitation.js";
 import { periodOfRecord, requestedRange, resolution, wholeDays } from "../common/range.js";
@@ -17,12 +16,14 @@ import { sitedAt } from "../common/search.js";
 import { reports, withDays } from "../common/series.js";
 import { signedIn } from "../common/session.js";
 import { stationControls } from "./controls.js";
-import { exportSection } from "./export.js";
+import { exportSection } from "../plot/export.js";
+import { forPrograms } from "./programs.js";
+import { optional } from "../common/read-warnings.js";
 import { NotFound, Unavailable, findStation, notFound } from "./find.js";
 import { fullMeteogram } from "./others.js";
 import { PARAMETERS, findings, healthOf, metadata, stationAddress, statusLine, zoneNote } from "./summary.js";
-import { statistics } from "../common/statistics.js";
-import { periodTable, rememberTables, reportTable } from "../plot/table.js";
+import { rememberTables } from "../plot/table.js";
+import { table } from "./table.js";
 import { DAY, HOUR, chosenZone, stationZone } from "../common/time.js";
 import { errorMessage, replaceContent } from "../common/widgets.js";
 import { h } from "../common/words.js";
@@ -38,53 +39,58 @@ import { h } from "../common/words.js";
  * @property {string} units
  * @property {{cluster: string, state: string}[]} peers requests add the outcomes of other clusters
  * @property {AbortSignal} signal
+ * @property {boolean} [isForFile] whether reports must not be thinned
  * @property {Navigate} go
  * @property {import("../common/edits.js").Edit[] | null} edits of the stations; null if the reader may not list them
  * @property {() => void} reload shows the effect of an edit
  * @property {(chart: HTMLElement, selection: import("../plot/period-form.js").Selection) => void} [select] charts are read-only without it
  */
-/** @typedef {(station: Station, context: Context) => Promise<HTMLElement[]>} StationView */
+/** @typedef {{elements: HTMLElement[], sheet?: import("../plot/sheet.js").Sheet}} Rendered The sheet has the values that are drawn. */
+/** @typedef {(station: Station, context: Context) => Promise<Rendered>} StationView */
 /**
  * @typedef {object} View
  * @property {string} id
  * @property {string} label
- * @property {(context: Context) => Promise<HTMLElement[]>} render
+ * @property {(context: Context) => Promise<Rendered>} render
  * @property {number} [daysMin] it shows whole days, and at least so many unless dates are given
  * @property {boolean} [wholeRecord]
- * @property {boolean} [exports]
+ * @property {boolean} [ofTable] whether its table is the Table tab
  */
 
-/** @type {StationView} */
-async function table(station, context) {
-  const every = resolution(context.range);
-  return every
-    ? periodTable(await statistics(station, context, aggregation(station, every)), every, station, context)
-    : reportTable(await reports(station, context), context.zone);
-}
-
 /** @type {(view: StationView) => View["render"]} */
-const perStation = (view) => (context) =>
-  Promise.all(
-    context.stations.map(async (station) =>
+const perStation = (view) => async (context) => {
+  const { stations } = context;
+  const all = await Promise.all(stations.map((station) => view(station, context)));
+  const sheets = all.flatMap(({ sheet }) => sheet ?? []);
+  return {
+    sheet: sheets[0] && { rows: sheets[0].rows, columns: sheets.flatMap(({ columns }) => columns) },
+    elements: stations.map(({ key, name }, i) =>
       h(
         "section",
         {},
-        context.stations.length > 1 &&
-          h("h2", { className: "compared" }, station.key, h("small", {}, ` ${station.name}`)),
-        await view(station, context),
+        stations.length > 1 && h("h2", { className: "compared" }, key, h("small", {}, ` ${name}`)),
+        all[i].elements,
       ),
     ),
-  );
+  };
+};
 
 /** @type {View[]} */
 const VIEWS = [
-  { id: "", label: "Meteogram", render: fullMeteogram, exports: true },
-  { id: "table", label: "Table", render: perStation(table), exports: true },
+  { id: "", label: "Meteogram", render: fullMeteogram, ofTable: true },
+  { id: "table", label: "Table", render: table, ofTable: true },
   { id: "climate", label: "Climate", render: perStation(climate), daysMin: 30 },
   { id: "precipitation", label: "Precipitation", render: perStation(precipitation), daysMin: 7 },
   { id: "wind", label: "Wind rose", render: perStation(windRose) },
   { id: "availability", label: "Availability", render: perStation(availability), wholeRecord: true },
 ];
+
+/** @type {(view: View, rendered: Rendered, context: Context) => HTMLElement | ""} */
+function exportsOf({ label, render, ofTable }, { sheet }, context) {
+  const address = (/** @type {Record<string, string>} */ state) => stationAddress("station", state);
+  if (ofTable) return exportSection({ subject: "", render: table, address }, context, forPrograms(context));
+  return sheet?.columns.length ? exportSection({ subject: label.toLowerCase(), render, address, sheet }, context) : "";
+}
 
 /** @type {(view: View, state: Record<string, string>, stations: Station[], zone: Context["zone"]) => Context["range"]} */
 function rangeOf({ wholeRecord, daysMin }, state, stations, zone) {
@@ -144,15 +150,11 @@ export function stationView(id, go, onUpdate, above) {
     ]);
     if (season?.version !== version) {
       const loading = (season = { version, tiles: awaitedSeason(station, zone) });
-      seasonTiles(station, zone, units, ask)
-        .catch(() => {
-          loading.version = "";
-          return loading.tiles.map(([label]) => [label, "–", "not available", "season"]);
-        })
-        .then((tiles) => {
-          loading.tiles = tiles;
-          onLoad();
-        });
+      optional("This year's rain", seasonTiles(station, zone, units, ask), null).then((tiles) => {
+        if (!tiles) loading.version = "";
+        loading.tiles = tiles ?? loading.tiles.map(([label]) => [label, "–", "not available", "season"]);
+        onLoad();
+      });
     }
     return season;
   }
@@ -211,7 +213,7 @@ export function stationView(id, go, onUpdate, above) {
     const [latest, health, edits] = await Promise.all([
       latestOf(station, units, get).catch((failure) => ({ failure, reported: null })),
       healthOf(station, units, get),
-      listEdits(stations, signal).catch(() => null),
+      editsToMark(stations, signal),
       signedIn,
     ]);
     signal.throwIfAborted();
@@ -244,22 +246,24 @@ export function stationView(id, go, onUpdate, above) {
    * @param {{context: Context, view: View, version: string}} summarized
    */
   async function updateContent({ context, view, version }) {
-    const isInUse = () => !body.ariaBusy && content.querySelector(".selection:not([hidden]), form");
+    const isInUse = () =>
+      !body.ariaBusy &&
+      content.querySelector(".selection:not([hidden]), form, .download [aria-busy], .u-over:focus, .calendar:focus");
     if (version === rendered || isInUse()) return;
-    const elements = await view.render(context);
+    const drawn = await view.render(context);
     context.signal.throwIfAborted();
     if (isInUse()) return;
     content.style.minHeight = `${content.offsetHeight}px`; // charts get their height later
     const { scrollTop } = body;
     const restoreTables = rememberTables(content);
-    replaceContent(content, [...elements, view.exports ? exportSection(context) : ""]);
+    replaceContent(content, [...drawn.elements, exportsOf(view, drawn, context)]);
     if (!body.ariaBusy) restoreTables();
     requestAnimationFrame(() => {
       content.style.minHeight = "";
       body.scrollTop = scrollTop;
     });
     showPartial(id, context.peers);
-    rendered = context.peers.every((peer) => peer.state === "OK") ? version : "";
+    rendered = missingClusters(context.peers).length ? "" : version;
   }
 
   /** @param {unknown} failure */

@@ -8,6 +8,7 @@ import { markArrived, markLate, whileLate } from "../common/late.js";
 import { addStationDialog, timeZoneDialog } from "./network-forms.js";
 import { sentence } from "../common/notices.js";
 import { askOverview } from "../common/overview-request.js";
+import { optional } from "../common/read-warnings.js";
 import { COLUMNS, StationTable } from "./table.js";
 import { retiredList } from "./retired-list.js";
 import { isVisitor, may, signedIn } from "../common/session.js";
@@ -251,7 +252,7 @@ async function refresh() {
     setText(failure, `${message}${results.hidden ? "" : ` The table shows the state of ${rendered.time}.`}`);
     arrived();
   };
-  timer = window.setTimeout(() => fail("This node has not responded yet."), TIMEOUT_MS);
+  timer = window.setTimeout(() => fail("The server has not responded yet."), TIMEOUT_MS);
   try {
     await signedIn;
     order.value = view.sort || usualOrder();
@@ -338,8 +339,8 @@ export function show(page, shown) {
     page.append(heading, dialogFailure, controls, failure, notices, results, empty, retired.element);
   if (!isShown) {
     markLate(updated);
-    // After a failure, the networks of the rows are offered, and the table reports a node that does not respond.
-    whileLate(pageTitle, Promise.allSettled([listNetworks().then(offerNetworks), loadDescriptions()]));
+    const listed = optional("The list of networks", listNetworks(), []).then(offerNetworks);
+    whileLate(pageTitle, Promise.all([listed, optional("The descriptions of the networks", loadDescriptions(), null)]));
   }
   isShown = true;
   const { state = "", search: text = "", network: id = "", sort = "", offset = "" } = shown;
@@ -355,6 +356,5 @@ export function hide() {
 
 signedIn.then(() => {
   add.hidden = !may("curate");
-  table.element.classList.toggle("without-findings", isVisitor());
 });
 document.addEventListener("visibilitychange", () => schedule(0));

@@ -1,6 +1,7 @@
 /** The table of the Stations page. An update changes only the cells that differ, which keeps the focus and the scroll position. */
 
-import { stateBadge } from "../common/states.js";
+import { isVisitor } from "../common/session.js";
+import { doubtText, stateBadge } from "../common/states.js";
 import { UTC, localTime, namedZone, parseTime } from "../common/time.js";
 import { h, reading, span, unit, variable } from "../common/words.js";
 
@@ -69,9 +70,14 @@ const CELLS = {
             : `${span(age - (age % 60))} ago`,
     h("small", {}, interval ? `every ${span(interval)}` : ""),
   ],
-  findings: ({ findings, time, state }) =>
-    findings?.map((text) => h("p", {}, text)) ??
-    (time && state !== "unavailable" ? [h("small", {}, "not checked yet")] : []),
+  findings(row) {
+    const { findings, time, state } = row;
+    if (isVisitor()) return state === "suspect" ? [doubtText(row)] : [];
+    return (
+      findings?.map((text) => h("p", {}, text)) ??
+      (time && state !== "unavailable" ? [h("small", {}, "not checked yet")] : [])
+    );
+  },
 };
 
 export class StationTable {

@@ -1,14 +1,13 @@
 /** The meteogram's data for other programs. */
 
-import { tableRows } from "./csv.js";
-import { csv } from "../common/csv.js";
-import { statisticsUrl, tableUrl } from "../common/download-url.js";
+import { selectionParams, statisticsUrl, tableUrl } from "../common/download-url.js";
+import { fixedRange } from "../plot/export.js";
 import { aggregation } from "../plot/meteogram.js";
 import { resolution } from "../common/range.js";
-import { codeBlock, downloadButton, snippets } from "../common/snippets.js";
+import { codeBlock, snippets } from "../common/snippets.js";
 import { imageUrl } from "./share.js";
 import { selection } from "../common/statistics.js";
-import { iso, localDate } from "../common/time.js";
+import { iso } from "../common/time.js";
 import { displayUnits } from "../common/units.js";
 import { press, toggleGroup } from "../common/widgets.js";
 import { h } from "../common/words.js";
@@ -17,15 +16,19 @@ import { h } from "../common/words.js";
 let program = "curl";
 
 /** @type {(context: import("./view.js").Context) => HTMLElement} */
-export function exportSection(context) {
+export function forPrograms(context) {
   const { state, stations, range, units, zone } = context;
-  const [station] = stations;
+  const variables = stations.flatMap((station) => station.variables);
   const every = resolution(range);
   const address = every
-    ? statisticsUrl("csv", { ...selection(station, context), ...aggregation(station, every) })
+    ? statisticsUrl("csv", {
+        ...selection(stations[0], context),
+        ...selectionParams(stations),
+        ...aggregation({ variables }, every),
+      })
     : tableUrl(
         "csv",
-        [station],
+        stations,
         [],
         [`time>=${iso(range.from)}`, `time<=${iso(range.to)}`, ".qc=remove", `.units=${displayUnits(units)}`],
       );
@@ -46,18 +49,14 @@ export function exportSection(context) {
   );
   const form = new URLSearchParams([
     ...stations.map(({ key }) => ["station", key]),
-    ["from", localDate(range.from, zone)],
-    ["to", localDate(range.to, zone)],
-    ["units", units],
+    ...Object.entries({ ...fixedRange(context), zone: zone.id, units }),
   ]);
-  if (state.zone) form.set("zone", zone.id);
-  const makeFile = async () => new Blob([csv(await tableRows(station, context))], { type: "text/csv" });
-  const file = downloadButton("CSV file", makeFile, `${station.network}-${station.id}.csv`);
   return h(
-    "section",
-    { className: "elsewhere" },
-    h("h2", {}, `Export ${stations.length > 1 ? station.id : "this data"}`),
-    h("div", { className: "files" }, file, h("a", { href: `#/data?${form}` }, "Excel and other formats")),
-    h("details", {}, h("summary", {}, "Code for programmers"), choice, code),
+    "details",
+    {},
+    h("summary", {}, "Code for programmers"),
+    choice,
+    code,
+    h("p", { className: "note" }, h("a", { href: `#/data?${form}` }, "Parquet and other formats")),
   );
 }
