@@ -57,6 +57,8 @@ public record HttpInterface<R>(
       DATA,
       /** GET and HEAD of the state of the node that receives the request. */
       NODE,
+      /** POST of a body that the receiving node converts, without reading or changing data. */
+      CONVERSION,
       /** Any method, without authentication: the handler can only refuse. Proxied like data. */
       UNKNOWN
     }
@@ -77,7 +79,9 @@ public record HttpInterface<R>(
   }
 
   boolean needsLeader(String path) {
-    return endpoints.stream().anyMatch(one -> one.kind != Endpoint.Kind.NODE && one.covers(path));
+    return endpoints.stream()
+        .filter(one -> one.kind == Endpoint.Kind.DATA || one.kind == Endpoint.Kind.UNKNOWN)
+        .anyMatch(one -> one.covers(path));
   }
 
   void mount(Vertx vertx, Router router, Web web, MetadataCaches caches) {
@@ -88,6 +92,8 @@ public record HttpInterface<R>(
         router
             .route(endpoint.path)
             .handler(rc -> handler.accept(new Exchange(web, rc, syntax, errors)));
+      } else if (endpoint.kind == Endpoint.Kind.CONVERSION) {
+        router.post(endpoint.path).handler(rc -> admit(web, rc, handler));
       } else {
         getOrHead(router, endpoint.path).handler(rc -> admit(web, rc, handler));
       }

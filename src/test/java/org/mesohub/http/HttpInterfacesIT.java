@@ -181,6 +181,7 @@ class HttpInterfacesIT {
             List.of(
                 "/",
                 "/pages/cluster",
+                "/pages/workbook",
                 "/pages/app.js",
                 "/metrics",
                 "/health/ready",

@@ -68,6 +68,10 @@ public final class PageRoutes {
               Endpoint.get("/pages/networks", PageRoutes::networks),
               Endpoint.get("/pages/network-ids", PageRoutes::networkIds),
               new Endpoint<>("/pages/session", Endpoint.Kind.NODE, PageRoutes::session),
+              new Endpoint<>(
+                  "/pages/workbook",
+                  Endpoint.Kind.CONVERSION,
+                  (routes, e) -> DrawnWorkbook.serve(e)),
               Endpoint.get("/pages/holdings", PageRoutes::holdings),
               Endpoint.get("/pages/leader", PageRoutes::cluster),
               new Endpoint<>("/pages/cluster", Endpoint.Kind.NODE, PageRoutes::cluster)));

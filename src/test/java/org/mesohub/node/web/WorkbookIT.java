@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,9 +112,67 @@ class WorkbookIT {
       return cell.getText();
     }
     String format = cell.getDataFormatString();
+    if (format == null) {
+      return cell.getText();
+    }
+    if (format.contains("hh")) {
+      return cell.asDate() + " as " + format;
+    }
     return format.equals("yyyy-mm-dd")
         ? cell.asDate().toLocalDate().toString()
         : cell.getText() + " as " + format;
+  }
+
+  private static HttpProbe.Reply convert(String table, String... headers) {
+    return http.send(http.request("/pages/workbook", headers).POST(BodyPublishers.ofString(table)));
+  }
+
+  @Test
+  void convertsTheTableOfAPage() throws Exception {
+    String table =
+        """
+        {"rows": [["2026-11-01 01:00", 0.25, "2026-11-01"], ["2026-11-01 01:00:30", "T", "=1"],
+                  ["2026-11-01", null, "007"], ["1890-01-01", -3], ["Total"]],
+         "headings": ["Time (UTC)", "Rain (in)", "Note"], "times": [0], "about": {"Station": "G"}}
+        """;
+
+    assertThat(lines(convert(table, GUEST).expect(200).bytes()))
+        .containsExactly(
+            "Time (UTC)|Rain (in)|Note",
+            "2026-11-01T01:00 as yyyy-mm-dd hh:mm|0.25|2026-11-01",
+            "2026-11-01T01:00:30 as yyyy-mm-dd hh:mm:ss|T|=1",
+            "2026-11-01||007",
+            "1890-01-01|-3.0",
+            "Total",
+            "Station|G");
+    assertThat(lines(convert("{\"headings\": [\"a\"], \"rows\": []}", GUEST).bytes()))
+        .containsExactly("a");
+    convert(table).expect(401);
+  }
+
+  @Test
+  void refusesATableThatIsMalformedOrTooLarge() {
+    String head = "{\"headings\": [\"a\"], ";
+    Map.of(
+            "",
+            "not a JSON object",
+            "{\"rows\": []}",
+            "no headings",
+            head + "\"rows\": [[1]",
+            "not valid JSON",
+            head + "\"rows\": [[1, 2]]}",
+            "more cells than headings",
+            head + "\"rows\": [[true]]}",
+            "a cell",
+            head + "\"rows\": [[1e999]]}",
+            "a cell",
+            head + "\"times\": [1], \"rows\": []}",
+            "times",
+            head + "\"row\": []}",
+            "'row'")
+        .forEach(
+            (table, cause) -> assertThat(convert(table, GUEST).expect(400).text()).contains(cause));
+    assertThat(convert(" ".repeat((16 << 20) + 1), GUEST).expect(413).text()).contains("16 MiB");
   }
 
   @Test

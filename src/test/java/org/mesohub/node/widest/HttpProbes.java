@@ -6,6 +6,7 @@ import static org.mesohub.node.widest.WideStore.join;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.mesohub.api.NodeApi;
 import org.mesohub.http.HttpRoutes;
@@ -102,6 +104,20 @@ final class HttpProbes {
           "many tags", "m," + join(300_000, ",", i -> "c" + i + "=1") + " v=1",
           "wide form", join(6_000, "&", i -> "c" + i + "=1"));
 
+  /** The largest tables that {@code POST /pages/workbook} takes. */
+  private static final Map<String, Supplier<String>> DRAWN_TABLES =
+      Map.of(
+          "widest table",
+          () -> drawn(16_384, 480, "1"),
+          "longest texts",
+          () -> drawn(500, 1, '"' + "x".repeat(32_000) + '"'));
+
+  private static String drawn(int columns, int rows, String cell) {
+    String row = "[" + join(columns, ",", i -> cell) + "]";
+    return "{\"headings\":[%s],\"rows\":[%s]}"
+        .formatted(join(columns, ",", i -> "\"c\""), join(rows, ",", i -> row));
+  }
+
   private record Parameter(String name, String place, List<String> choices) {}
 
   private final JsonObject document = new JsonObject(OpenApi.text());
@@ -154,7 +170,8 @@ final class HttpProbes {
 
   private static String name(Route route) {
     String path = route.getPath().replaceAll(":(\\w+)", "{$1}").replace("*", "");
-    return "GET " + path + (route.isExactPath() ? "" : "{rest}");
+    boolean posts = route.methods() != null && route.methods().contains(HttpMethod.POST);
+    return (posts ? "POST " : "GET ") + path + (route.isExactPath() ? "" : "{rest}");
   }
 
   private List<Parameter> parameters(JsonObject operation) {
@@ -221,6 +238,10 @@ final class HttpProbes {
     if (takesBody) {
       BODIES.forEach((kind, body) ->
           probes.add(new Probe(kind, first, "", () -> body.getBytes(UTF_8), false)));
+    }
+    if (route.equals("POST /pages/workbook")) {
+      DRAWN_TABLES.forEach((kind, body) ->
+          probes.add(new Probe(kind, first, "", () -> body.get().getBytes(UTF_8), false)));
     }
     return probes;
   }
