@@ -210,7 +210,7 @@ class ArchivePagesIT {
     browser.showPage("cluster");
     browser.until("!document.querySelector('#cluster-page').hidden");
     browser.until(
-        "[...document.querySelectorAll('.day')].find(e => e.textContent.startsWith('%s'))?.dispatchEvent(new Event('click'))"
+        "document.querySelector('#cluster-page [data-date=\"%s\"]')?.dispatchEvent(new Event('click', { bubbles: true }))"
             .formatted(date));
   }
 

@@ -169,6 +169,15 @@ final class Browser implements AutoCloseable {
     emulateDark(true);
   }
 
+  /** Gives the page another size, and lets it adapt. */
+  void resize(int width, int height) throws Exception {
+    call(
+        "Emulation.setDeviceMetricsOverride",
+        JsonObject.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+    until("innerWidth === " + width);
+    value("new Promise(requestAnimationFrame)");
+  }
+
   private void emulateScreen(int width, int height) throws Exception {
     call(
         "Emulation.setDeviceMetricsOverride",

@@ -421,12 +421,12 @@ class MapIT {
       Path saved = Files.createDirectory(folder.resolve("saved"));
       browser.saveTo(saved);
       browser.click("#station .elsewhere .download button");
-      Path file = saved.resolve("1-KSLC.csv");
+      Path file = saved.resolve("KSLC-2018-03-15-to-2018-03-16.csv");
       NodeFixture.eventually("the file", () -> assertThat(file).isNotEmptyFile());
       List<String> lines = Files.readAllLines(file);
       assertThat(lines).hasSize(1 + HOURS);
       assertThat(lines.get(0)).contains("Time (UTC−7 (solar))", "Temperature (°C)");
-      assertThat(lines.get(HOURS)).startsWith("2018-03-16 15:10,15,");
+      assertThat(lines.get(HOURS)).startsWith("2018-03-16 15:10,2018-03-16 22:10,15,");
       assertThat(browser.complaints()).isEmpty();
     }
   }

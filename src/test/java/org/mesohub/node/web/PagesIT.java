@@ -224,7 +224,7 @@ class PagesIT {
       browser.value("location.hash = '#/map?station=153/HOT'");
       browser.awaitText("#station", "1 value that failed a quality check is omitted: temperature.");
       browser.showPage("cluster");
-      browser.until("document.querySelectorAll('.day.l5').length === 1");
+      browser.until("document.querySelectorAll('.calendar [fill*=l5]').length === 1");
       browser.awaitText("#part-networks", "Network 153");
       browser.click("nav a[href=\"#/data\"]");
       browser.until("document.querySelectorAll('#data-page td a').length > 10");
@@ -244,7 +244,7 @@ class PagesIT {
               + ".reduce((sum, part) => sum + Number(part), 0)";
       assertThat(Integer.parseInt(browser.value(brightness))).isLessThan(3 * 80);
       var content =
-          Map.of("map", "#legend canvas", "cluster", ".day.l5", "data", "#data-page .reference");
+          Map.of("map", "#legend canvas", "cluster", ".calendar [fill*=l5]", "data", "#data-page .reference");
       for (String page : List.of("map", "cluster", "data")) {
         browser.value("document.getElementById('menu').focus()");
         browser.press("Enter");
@@ -268,7 +268,7 @@ class PagesIT {
           })()
           """);
       browser.showPage("cluster");
-      browser.until("document.querySelector('.day.l5')?.textContent.startsWith('2018-12-15')");
+      browser.until("document.querySelector('.calendar [fill*=l5]')?.textContent.startsWith('2018-12-15')");
       browser.until("document.querySelector('#part-peers .bad')?.innerText.startsWith('paused')");
       browser.until(
           "(b => b.left > 0 && b.right <"
@@ -298,7 +298,7 @@ class PagesIT {
       assertThat(browser.value("document.querySelector('#cluster-page').childElementCount"))
           .isEqualTo("0");
       browser.showPage("cluster");
-      browser.until("document.querySelectorAll('.day.l5').length === 1");
+      browser.until("document.querySelectorAll('.calendar [fill*=l5]').length === 1");
       assertThat(browser.complaints()).isEmpty();
     }
   }
@@ -319,7 +319,7 @@ class PagesIT {
           """
           (() => {
             window.fetch = (url, options) => {
-              if (url.toString().includes("partial=deny")) window.sent = `${options.headers.authorization} ${url}`;
+              if (url.toString().includes("pages/series")) window.sent = `${options.headers.authorization} ${url}`;
               return Promise.reject(new Error('gone'));
             };
             %s.click();

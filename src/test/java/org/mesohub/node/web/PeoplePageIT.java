@@ -81,8 +81,10 @@ class PeoplePageIT {
             .sees(
                 "Rows of hills, town, every 1h",
                 "Rows waiting: 2",
-                "has no folder",
+                "its files cannot be made or sent",
                 "Nothing was sent yet")
+            .press("Details for the operator")
+            .sees("has no folder")
             .look("deliveries");
         owner.browser().assertAccessible();
         owner
@@ -121,9 +123,12 @@ class PeoplePageIT {
       owner.look("invitation").press("Done").sees("You offer: hills Invited", "hills anna None");
       guest.press("Accept an invitation").fill("Invitation", invitation).press("Accept");
       guest.press("Done").sees("They share: hills@farm", "hills@farm Everyone");
+      owner.sees("You share: hills", "Connected");
 
       owner.press("Change sharing").press("hills").press("valley").press("Allow more than reading");
-      owner.in("keep a copy").press("valley").look("sharing");
+      owner.in("keep a copy").press("town");
+      owner.press("Save").sees("they may not read town");
+      owner.in("keep a copy").press("town").press("valley").look("sharing");
       owner.in("read indoor sensors").press("valley");
       owner.in("hold private parts").press("valley");
       owner

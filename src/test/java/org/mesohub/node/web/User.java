@@ -13,11 +13,6 @@ import java.util.List;
  * @param region texts that the enclosing row, list item or section contains
  */
 record User(Browser browser, String device, List<String> region) implements AutoCloseable {
-  /** Ids, unit codes and flags that are meant for programs. */
-  private static final String JARGON =
-      "(?i:lwe.thickness|downwelling|\\bwrt\\b)|\\bCel\\b|\\d Pa\\b|\\[(degF|in_i|kn_i)"
-          + "|air_temperature|(?<![\\w-])--[a-z]|\\b(undefined|NaN)\\b|\\[object";
-
   private static final String FOUND = "[data-found]";
   private static final String SCRIPT =
       """
@@ -130,7 +125,7 @@ record User(Browser browser, String device, List<String> region) implements Auto
   /** Saves a screenshot, and checks the wording and the accessibility of the page. */
   User look(String name) throws Exception {
     browser.screenshot("manager-" + device + "-" + name);
-    assertThat(browser.text("body")).doesNotContainPattern(JARGON);
+    assertThat(Legibility.problems(browser)).as(name).isEmpty();
     browser.assertAccessible();
     return this;
   }

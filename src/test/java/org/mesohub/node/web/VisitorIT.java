@@ -340,7 +340,7 @@ class VisitorIT {
     try (User visitor = atStation(us, "nyc/GARDEN&tab=table&from=2022-12-31&to=2022-12-31")) {
       visitor.browser().saveTo(downloads);
       visitor.sees("2022-12-31 14:34").press("CSV file").seesNo("Downloading…");
-      Path file = downloads.resolve("nyc-GARDEN.csv");
+      Path file = downloads.resolve("GARDEN-2022-12-31.csv");
       NodeFixture.eventually("the file", () -> assertThat(file).isNotEmptyFile());
       List<String> lines = Files.readAllLines(file);
       assertThat(lines).hasSize(14);

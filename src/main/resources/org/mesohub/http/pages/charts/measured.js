@@ -237,7 +237,7 @@ export function measuredView(id, context) {
       ...deriving(station, id),
       var: id,
       every: "all",
-      stat: isAmount(id) ? "sum" : "min,mean,max",
+      stat: statisticsOf(id).join(),
     }),
   );
   const { sensor } = context.state;

@@ -98,13 +98,13 @@ async function season(station, params, context) {
 /** @type {(season: Season) => Period | undefined} */
 const lastKnown = ({ days }) => days.findLast(({ stat }) => stat.total != null);
 
-/** @type {(failure: unknown, ...codes: string[]) => boolean} */
-const isRefusal = (failure, ...codes) => failure instanceof Refused && codes.includes(failure.notice?.code ?? "");
-
 /** @type {(failure: unknown) => Season} A station that lacks an input must not hide the others. Throws any other failure. */
 function withoutInput(failure) {
-  if (!isRefusal(failure, "index_lacks_variable", "index_lacks_site")) throw failure;
-  return { days: [], column: "", need: sentence(failure) };
+  const notice = failure instanceof Refused ? failure.notice : undefined;
+  if (!notice || !["index_lacks_variable", "index_lacks_site"].includes(notice.code)) throw failure;
+  // The node names the index by its code.
+  const named = notice.arguments?.map((one) => (one.name === "index" ? { ...one, text: "this total" } : one));
+  return { days: [], column: "", need: sentence({ ...notice, arguments: named }) };
 }
 
 /** @type {(days: Period[]) => string} The runs of incomplete days. */

@@ -71,7 +71,7 @@ export const offsetNearChange = (instant, zone) =>
 export function periodText({ from, to }, zone) {
   const text = (/** @type {number} */ time) => localTime(time, zone) + offsetNearChange(time, zone);
   if (!Number.isFinite(from)) return Number.isFinite(to) ? `Until ${text(to)}` : "All times";
-  return Number.isFinite(to) ? `${text(from)} to ${text(to)}` : `From ${text(from)} on`;
+  return Number.isFinite(to) ? [...new Set([from, to].map(text))].join(" to ") : `From ${text(from)} on`;
 }
 
 /** @param {number} seconds */

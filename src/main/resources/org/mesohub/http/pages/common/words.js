@@ -19,6 +19,9 @@ export const VARIABLES = Object.fromEntries([
   "surface_downwelling_shortwave_flux_in_air", "visibility_in_air", "soil_temperature",
 ].map((id) => [id, variable(id)]));
 
+/** @type {(id: string) => number} Sorts the variables that lists offer first before the others. */
+export const variableRank = (id) => [...Object.keys(VARIABLES), id].indexOf(id);
+
 export const COMPASS = ["N", "NNE", "NE", "ENE", "E", "ESE", "SE", "SSE", "S", "SSW", "SW", "WSW", "W", "WNW", "NW", "NNW"];
 export const SECTOR_DEGREES = 360 / COMPASS.length;
 

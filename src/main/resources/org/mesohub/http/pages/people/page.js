@@ -6,13 +6,14 @@
  */
 
 import { titleOf } from "../common/site.js";
-import { fetched, showPartial } from "../common/ask.js";
+import { ask, fetched, showPartial } from "../common/ask.js";
 import { now, setClock } from "../common/clock.js";
 import { formDialog } from "../common/form.js";
 import { whileLate } from "../common/late.js";
 import { firstAdministrator, giveAccess, paragraphs, result, revoke, revokeKey, roleOf } from "./access.js";
 import { chooseShown, publish, unpublish } from "./publish.js";
 import { acceptInvitation, changeSharing, grantsText, inviteNode, invitePartner, removePartner } from "./partners.js";
+import { optional } from "../common/read-warnings.js";
 import { may, partnerOf, refreshSession } from "../common/session.js";
 import { siteTime } from "../common/time.js";
 import { errorMessage, forOperator, note, replaceContent } from "../common/widgets.js";
@@ -25,13 +26,11 @@ import { call } from "../common/write.js";
 /** @typedef {{cluster: string, current?: boolean, received?: Share[]}} Peer */
 /** @typedef {{network: string, anonymous?: boolean, published?: boolean, indoorWithheld?: boolean, principals?: string[], clusters?: {cluster: string, share: Share}[]}} Readers */
 
-/** Partners join and fail, and deliveries run, while the page is open. */
-const POLL_MS = 5_000;
+const POLL_MS = 3_000;
 
 const content = h("div");
 let loads = 0;
-let timer = 0;
-let shown = "";
+
 
 /** @type {(micros?: string) => string} */
 const time = (micros) => siteTime(Number(micros) / 1e6);
@@ -294,29 +293,38 @@ async function sections() {
   ];
 }
 
-async function refresh() {
-  hide();
-  const turn = loads;
+/** The states of the other clusters. Unlike the calls of this page, its request leaves no audit record. */
+async function peerStates() {
+  /** @type {{peers: import("../cluster/events.js").Peer[]} | null} */
+  const state = await optional("The states of the partners", ask("pages/cluster"), null);
+  return state && JSON.stringify(state.peers.map(({ cluster, current, trouble }) => [cluster, current, Boolean(trouble)]));
+}
+
+/** @type {(turn: number, known: string | null) => void} Loads the page again when a partner joins, fails or returns. */
+function watchPeers(turn, known) {
+  setTimeout(async () => {
+    // A dialog returns the focus to its button, which must therefore stay.
+    const isIdle = () => turn === loads && !document.hidden && !document.querySelector("dialog[open]");
+    const states = isIdle() ? await peerStates() : null;
+    if (states && states !== known && isIdle()) load();
+    else if (turn === loads) watchPeers(turn, known);
+  }, POLL_MS);
+}
+
+async function draw() {
+  const turn = ++loads;
+  const states = await peerStates();
   const loaded = await sections().catch((failure) => [
     errorMessage(failure),
     h("button", { type: "button", onclick: load }, "Try again"),
   ]);
   if (turn !== loads) return;
-  timer = window.setTimeout(poll, POLL_MS);
-  const text = loaded.map(({ textContent }) => textContent).join();
-  if (text !== shown) replaceContent(content, loaded);
-  shown = text;
-}
-
-/** A dialog returns the focus to its button, which must therefore stay. */
-function poll() {
-  if (document.hidden || document.querySelector("dialog[open]")) timer = window.setTimeout(poll, POLL_MS);
-  else refresh();
+  replaceContent(content, loaded);
+  watchPeers(turn, states);
 }
 
 function load() {
-  shown = "";
-  if (!content.closest("[hidden]")) whileLate(content, refresh());
+  if (!content.closest("[hidden]")) whileLate(content, draw());
 }
 
 /** @param {HTMLElement} page */
@@ -329,5 +337,4 @@ export function show(page) {
 
 export function hide() {
   loads++;
-  clearTimeout(timer);
 }

@@ -44,6 +44,8 @@ const FREEZING = { Cel: 0, "[degF]": 32 };
 /** The mode of uPlot.join in which a gap also spans the times that only other traces have. */
 const NULL_EXPAND = 2;
 
+const HEIGHT_MIN = 90;
+
 const darkMode = matchMedia("(prefers-color-scheme: dark)");
 const colour = (/** @type {string} */ name) => getComputedStyle(document.body).getPropertyValue(name);
 
@@ -55,6 +57,11 @@ class ChartElement extends HTMLElement {
   #plot;
   #restyle = () => this.#plot?.redraw();
   #resize = () => this.clientWidth && this.#plot?.setSize({ width: this.clientWidth, height: this.#plot.height });
+
+  /** @param {number} pixels by which the plot is to become lower, as far as it stays readable */
+  shrink(pixels) {
+    this.#plot?.setSize({ width: this.clientWidth, height: Math.max(HEIGHT_MIN, this.#plot.height - pixels) });
+  }
 
   connectedCallback() {
     this.#plot = this.create?.(this.clientWidth);

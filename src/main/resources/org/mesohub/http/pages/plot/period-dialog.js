@@ -8,7 +8,7 @@ import { SITE_VARIABLES, numberCount, reports } from "../common/series.js";
 import { present, titleOf } from "../station/fields.js";
 import { DAY } from "../common/time.js";
 import { unitOf } from "../common/units.js";
-import { VARIABLES } from "../common/words.js";
+import { variableRank } from "../common/words.js";
 
 /** @typedef {import("./marks.js").Measurand} Measurand */
 /** @typedef {import("../station/view.js").Context} Context */
@@ -37,13 +37,12 @@ export async function measurandsOf(context) {
   const all = [...recent, ...others].filter(
     ({ variable }) => !SITE_VARIABLES.includes(variable) && !variable.endsWith("_qc"),
   );
-  const rank = (/** @type {Measurand} */ { variable }) => [...Object.keys(VARIABLES), variable].indexOf(variable);
   // A rule for a variable includes its extremes.
   const isPart = (/** @type {Measurand} */ one) =>
     !isGauge(one.variable) && all.some((other) => other.variable !== one.variable && covers(other, one));
   return all
     .filter((one, i) => i === all.findIndex(({ label }) => label === one.label) && !isPart(one))
-    .sort((a, b) => rank(a) - rank(b));
+    .sort((a, b) => variableRank(a.variable) - variableRank(b.variable));
 }
 
 /**

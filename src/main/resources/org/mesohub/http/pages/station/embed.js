@@ -96,6 +96,10 @@ async function refresh() {
       emptyState(`No reports to plot in the last ${hours} h.`),
     h("footer", { className: "fine" }, h("span", {}, `Updated ${localTime(range.to - 1, zone)}, ${zone.label}`), link),
   ]);
+  // The chart gives way, so that the page fits its frame. uPlot draws in a microtask.
+  await Promise.resolve();
+  const excess = main.offsetHeight - innerHeight;
+  if (excess > 0) /** @type {any} */ (main.querySelector("time-chart"))?.shrink(excess);
 }
 
 refresh();

@@ -9,12 +9,16 @@ import { reports } from "../common/series.js";
 import { OF_SUMMARY, bySeries, isSeriesOf, statistics } from "../common/statistics.js";
 import { qualityNotes, seriesLabel, sheetTable } from "../plot/table.js";
 import { note } from "../common/widgets.js";
+import { variableRank } from "../common/words.js";
 
 /** @typedef {import("./view.js").Context} Context */
 /** @typedef {import("./view.js").Rendered} Rendered */
 
 /** Lists the marks of a row for programs; a sheet has them with each cell. */
 const FAILED_CHECKS = "failed_checks";
+
+/** @type {(column: {variable: string}) => number} The direction of the wind stands beside its speed. */
+const rank = ({ variable }) => variableRank(variable === "wind_from_direction" ? "wind_speed" : variable);
 
 /** @type {(context: Context) => Promise<Rendered>} */
 async function reportTable(context) {
@@ -23,6 +27,7 @@ async function reportTable(context) {
   const columns = all.flatMap((series, i) =>
     series.columns
       .filter(({ variable }) => variable !== FAILED_CHECKS)
+      .sort((a, b) => rank(a) - rank(b) || a.variable.localeCompare(b.variable) || a.sensor - b.sensor)
       .map((column) => reportColumn(stations[i], series, column, context)),
   );
   const sheet = { rows: "time", columns: columns.filter(({ cells }) => cells.size) };

@@ -2,7 +2,8 @@
 
 import { fieldTime, parseTime, siteZone } from "../common/time.js";
 import { titleOf } from "../common/site.js";
-import { askPartial, url } from "../common/ask.js";
+import { askPartial } from "../common/ask.js";
+import { stationsFile } from "./file.js";
 import { firstSteps } from "./first-steps.js";
 import { markArrived, markLate, whileLate } from "../common/late.js";
 import { addStationDialog, timeZoneDialog } from "./network-forms.js";
@@ -12,7 +13,7 @@ import { optional } from "../common/read-warnings.js";
 import { COLUMNS, StationTable } from "./table.js";
 import { retiredList } from "./retired-list.js";
 import { isVisitor, may, signedIn } from "../common/session.js";
-import { downloadLink } from "../common/snippets.js";
+import { downloadButton } from "../common/snippets.js";
 import { STATES, stateBadge } from "../common/states.js";
 import { errorMessage } from "../common/widgets.js";
 import { count, h } from "../common/words.js";
@@ -171,13 +172,8 @@ function showView(delay = 0) {
   offerNetworks([view.network]);
   network.value = view.network;
   describeNetwork();
-  csv.replaceChildren(
-    downloadLink(
-      "Download CSV",
-      url("overview.csv", { ...selected(), offset: "", units, scope: "all" }).href,
-      "overview.csv",
-    ),
-  );
+  const params = { ...selected(), sort: order.value, offset: "", units };
+  csv.replaceChildren(downloadButton("Download CSV", () => stationsFile(params), "stations.csv"));
   markLate(csv);
   schedule(delay);
 }

@@ -47,6 +47,12 @@ function valueText(row, name, code) {
 /** @type {(time: string, zone: import("../common/time.js").Zone) => string} */
 const untilText = (time, zone) => `until ${localTime(parseTime(time), zone)} ${zone.label}`;
 
+/** @type {(row: Row) => string[] | null} Null before the first check. A visitor is told only which values are in doubt. */
+export function findingTexts(row) {
+  if (!isVisitor()) return row.findings;
+  return row.state === "suspect" ? [doubtText(row)] : [];
+}
+
 /** @type {Record<string, (row: Row) => (string | HTMLElement)[]>} */
 const CELLS = {
   station: ({ network, station, name, peer }) => [
@@ -70,14 +76,9 @@ const CELLS = {
             : `${span(age - (age % 60))} ago`,
     h("small", {}, interval ? `every ${span(interval)}` : ""),
   ],
-  findings(row) {
-    const { findings, time, state } = row;
-    if (isVisitor()) return state === "suspect" ? [doubtText(row)] : [];
-    return (
-      findings?.map((text) => h("p", {}, text)) ??
-      (time && state !== "unavailable" ? [h("small", {}, "not checked yet")] : [])
-    );
-  },
+  findings: (row) =>
+    findingTexts(row)?.map((text) => h("p", {}, text)) ??
+    (row.time && row.state !== "unavailable" ? [h("small", {}, "not checked yet")] : []),
 };
 
 export class StationTable {
