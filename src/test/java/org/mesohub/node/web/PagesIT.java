@@ -272,7 +272,7 @@ class PagesIT {
       browser.until("document.querySelector('#part-peers .bad')?.innerText.startsWith('paused')");
       browser.until(
           "(b => b.left > 0 && b.right <"
-              + " 360)(document.querySelector('.l5').getBoundingClientRect())");
+              + " 360)(document.querySelector('[fill*=l5]').getBoundingClientRect())");
       assertThat(browser.complaints()).isEmpty();
     }
   }
