@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.FreePorts;
 import org.mesohub.SharedData;
 import org.mesohub.api.config.ConfigFile;
@@ -208,6 +209,44 @@ class EdrIT {
         .containsExactly("lab:MAST 30.0 0.0 flow[1.5,null] flow.2[null,9.0]");
     http.get(mast + "parameter-name=air_temperature&datetime=" + SECOND).expect(204);
     http.get(mast + "parameter-name=flow&datetime=2020-01-01T00:00:00Z").expect(204);
+  }
+
+  /** QGIS's plugin loads no collection that lacks it. */
+  @ParameterizedTest
+  @ValueSource(strings = {"/locations/ROOF", SOUTH, "/radius?coords=POINT(10+50)&within=1"})
+  void theCollectionHasTheReferencingOfItsDomains(String query) {
+    JsonObject collection = get(ALL + query);
+    JsonArray referencing = collection.getJsonArray("referencing");
+    assertThat(referencing.encode()).contains("[\"x\",\"y\"]", "OGC:CRS84", "Gregorian");
+    assertThat(objects(collection, "coverages"))
+        .extracting(one -> one.getJsonObject("domain").getJsonArray("referencing"))
+        .containsOnly(referencing);
+  }
+
+  /** QGIS's plugin would add the first value of a custom dimension to every query. */
+  @Test
+  void theFiltersOfParametersAreNoDimensions() {
+    assertThat(get(LAB).getJsonObject("extent").fieldNames()).containsOnly("spatial", "temporal");
+  }
+
+  /** QGIS's plugin drops or misplaces the values of a coverage that has other ranges. */
+  @Test
+  void everyCoverageHasTheParametersThatTheQueryNames() {
+    String url = LAB + "/position?coords=MULTIPOINT((0.1+0),(30+0))&parameter-name=";
+    assertThat(read(url + "flow,air_temperature_10m,air_temperature"))
+        .containsExactlyInAnyOrder(
+            "lab:MAST 30.0 0.0 T[11.0,null] T_10m[12.0,22.0] flow[1.5,null]",
+            "lab:TWIN 0.1 0.0 T[3.0] T_10m[null] flow[null]");
+    assertThat(read(url + "flow")).containsExactly("lab:MAST 30.0 0.0 flow[1.5]");
+
+    put(
+        IntStream.range(0, 9_000)
+            .mapToObj(i -> "long,L," + Instant.EPOCH.plusSeconds(60L * i) + ",50\n")
+            .collect(Collectors.joining("", "network,station,time,TMPF\n", "")));
+    String lacking = ALL + "/locations/long:L?qc=keep&parameter-name=air_temperature,flow";
+    assertThat(read(lacking).getFirst()).endsWith(" flow[null" + ",null".repeat(8_999) + "]");
+    assertThat(get(lacking).getJsonObject("parameters").fieldNames())
+        .containsExactly("air_temperature", "flow");
   }
 
   @Test

@@ -13,8 +13,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -182,6 +180,10 @@ public record EdrDocuments(String base, Map<String, NetworkDescription> networks
     return NetworkDescription.NONE.withLicence(licences.size() == 1 ? licences.get(0) : "");
   }
 
+  /**
+   * The filters {@code standard_name} and {@code level} are not announced as custom dimensions:
+   * QGIS's plugin would send the first value of one with every query.
+   */
   private static void writeExtent(
       JsonGenerator json, EdrCollection collection, List<Parameter> parameters) throws IOException {
     Dataset dataset = collection.dataset();
@@ -205,31 +207,7 @@ public record EdrDocuments(String base, Map<String, NetworkDescription> networks
       json.writeStringField("trs", "Gregorian");
       json.writeEndObject();
     }
-    String height = "Height of measurement above ground level in meters";
-    json.writeArrayFieldStart("custom");
-    writeDimension(
-        json,
-        "standard_name",
-        Parameter.STANDARD_NAMES,
-        parameters.stream().map(Parameter::standardName));
-    writeDimension(json, "level", height, parameters.stream().map(Parameter::level));
-    json.writeEndArray();
     json.writeEndObject();
-  }
-
-  /** Writes nothing if no parameter has a value in it. */
-  private static void writeDimension(
-      JsonGenerator json, String id, String reference, Stream<?> ofParameters) throws IOException {
-    var values = new TreeSet<Object>();
-    ofParameters.filter(Objects::nonNull).forEach(values::add);
-    if (!values.isEmpty()) {
-      json.writeStartObject();
-      json.writeStringField("id", id);
-      json.writeObjectField("interval", List.of(List.of(values.first(), values.last())));
-      json.writeObjectField("values", values);
-      json.writeStringField("reference", reference);
-      json.writeEndObject();
-    }
   }
 
   /** The stations whose record overlaps the request's range, each at its last matching position. */

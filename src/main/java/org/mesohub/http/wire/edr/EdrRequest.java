@@ -206,6 +206,10 @@ public final class EdrRequest {
     return times.size() == 1 || times.stream().anyMatch(one -> one.contains(micros));
   }
 
+  boolean namesParameters() {
+    return params.has("parameter-name") || params.has("parameter_names");
+  }
+
   /** The requested ones among the parameters of a collection. */
   List<Parameter> select(List<Parameter> all) {
     Set<String> names =

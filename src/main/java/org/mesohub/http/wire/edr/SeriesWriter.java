@@ -28,14 +28,24 @@ final class SeriesWriter {
   private static final Members TIME =
       reference(List.of("t"), "TemporalRS", "calendar", "Gregorian");
 
+  /** Most nulls in one piece of a range that has no value. */
+  private static final int NULLS_MAX = 4_096;
+
   private final boolean isGeoJson;
   private final List<Parameter> parameters;
+
+  /**
+   * The columns that every coverage has, with or without values. QGIS's plugin assigns the ranges
+   * of all coverages to the fields of the first by their position.
+   */
+  private final BitSet shared = new BitSet();
 
   private final BitSet used = new BitSet();
 
   SeriesWriter(EdrPlan plan) {
     isGeoJson = plan.request.isGeoJson;
     parameters = plan.parameters;
+    shared.set(0, parameters.size(), !isGeoJson && plan.request.namesParameters());
   }
 
   private static Members reference(List<String> axes, String type, String name, String value) {
@@ -52,7 +62,7 @@ final class SeriesWriter {
   List<ResponsePart> pieces(PositionSeries series) {
     var pieces = new ArrayList<ResponsePart>();
     pieces.add(ResponsePart.of(used.isEmpty() ? document(Map.of()).getFirst() + "[\n" : ",\n"));
-    used.or(series.present);
+    used.or(columnsOf(series));
     if (isGeoJson) {
       features(series, pieces);
     } else {
@@ -61,7 +71,7 @@ final class SeriesWriter {
     return pieces;
   }
 
-  /** Ends the document with the parameters that it has values of, and with further members. */
+  /** Ends the document with the parameters that its series have, and with further members. */
   String tail(Map<String, String> members) {
     return "]" + document(members).getLast() + "\n";
   }
@@ -70,6 +80,10 @@ final class SeriesWriter {
   private List<String> document(Map<String, String> members) {
     return JsonText.template(json -> {
       json.writeStringField("type", isGeoJson ? "FeatureCollection" : "CoverageCollection");
+      if (!isGeoJson) {
+        // QGIS's plugin reads it here, and not in the domains.
+        json.writeObjectField("referencing", List.of(SPACE, TIME));
+      }
       JsonText.gap(json, isGeoJson ? "features" : "coverages");
       var described = new LinkedHashMap<String, Members>();
       for (int column : parametersIn(used)) {
@@ -89,6 +103,12 @@ final class SeriesWriter {
         : "mesohub:" + SeriesGroup.NOTES.get(column - parameters.size()).variable();
   }
 
+  private BitSet columnsOf(PositionSeries series) {
+    var columns = (BitSet) shared.clone();
+    columns.or(series.present);
+    return columns;
+  }
+
   private int[] parametersIn(BitSet columns) {
     return columns.stream().filter(column -> column < parameters.size()).toArray();
   }
@@ -96,19 +116,23 @@ final class SeriesWriter {
   private void coverage(PositionSeries series, List<ResponsePart> pieces) {
     Iterator<String> texts = JsonText.template(json -> writeCoverage(json, series)).iterator();
     array(texts.next(), series, Batch::times, pieces);
-    for (int column : series.present.stream().toArray()) {
-      array(texts.next(), series, batch -> batch.cells().get(column), pieces);
+    for (int column : columnsOf(series).stream().toArray()) {
+      if (series.present.get(column)) {
+        array(texts.next(), series, batch -> batch.cells().get(column), pieces);
+      } else {
+        nulls(texts.next(), series.rows(), pieces);
+      }
     }
     pieces.add(ResponsePart.of(texts.next()));
   }
 
-  /** Leaves a gap for the times, and one for each column that is present. */
+  /** Leaves a gap for the times, and one for each of its columns. */
   private void writeCoverage(JsonGenerator json, PositionSeries series) throws IOException {
     json.writeStringField("type", "Coverage");
     writeLocation(json, series.location);
     json.writeObjectField("domain", domain(series.position));
     json.writeObjectFieldStart("ranges");
-    for (int column : parametersIn(series.present)) {
+    for (int column : parametersIn(columnsOf(series))) {
       json.writeObjectFieldStart(key(column));
       json.writeStringField("type", "NdArray");
       json.writeStringField("dataType", parameters.get(column).isText() ? "string" : "float");
@@ -164,6 +188,15 @@ final class SeriesWriter {
           value(cells, row, out);
         }
       });
+    }
+    pieces.add(ResponsePart.of("]"));
+  }
+
+  private static void nulls(String before, int count, List<ResponsePart> pieces) {
+    pieces.add(ResponsePart.of(before + "[null"));
+    for (int left = count - 1; left > 0; left -= NULLS_MAX) {
+      int length = Math.min(left, NULLS_MAX);
+      pieces.add(out -> out.append(",null".repeat(length)));
     }
     pieces.add(ResponsePart.of("]"));
   }
