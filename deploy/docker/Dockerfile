@@ -24,9 +24,10 @@ VOLUME /var/lib/mesohub
 EXPOSE 8080
 # The heap follows the container's memory. Out of memory, the node exits with 3, for the restart policy to act on.
 # The limits for inlining let the optimizing compiler finish sooner. Without the option for Unsafe, the JVM warns of libraries.
+# Its other warnings, such as that of an outdated archive, go to standard error instead of into a command's output.
 ENV JAVA_TOOL_OPTIONS="-XX:+ExitOnOutOfMemoryError -XX:MaxRAMPercentage=50 --sun-misc-unsafe-memory-access=allow \
 -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=700 \
--Xshare:auto -XX:SharedArchiveFile=/opt/mesohub/mesohub.jsa"
+-Xlog:disable -Xlog:all=warning:stderr -Xshare:auto -XX:SharedArchiveFile=/opt/mesohub/mesohub.jsa"
 HEALTHCHECK --interval=5s --timeout=6s --start-period=90s \
   CMD ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/8080 && printf 'GET /health/live HTTP/1.0\\r\\n\\r\\n' >&3 && head -1 <&3 | grep -q ' 200 '"]
 ENTRYPOINT ["mesohub"]
