@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # The checks of CI that deploy/test.sh leaves out: Error Prone, NullAway, the format, deploy/lint.sh, the packages, the compilation of
 # fuzz targets and benchmarks, and all other tests but the slow ones (browsers, third-party clients, a real MongoDB, earlier releases).
-# Installs what is missing: h2load, lintian, nginx, Chromium, Prometheus, mosquitto, rtl_433, the InfluxDB client, aiosmtpd, the JavaScript
-# clients and the linters; with micromamba also MongoDB, OpenSSH, the Python clients, the Parquet readers, k6 and grpcurl. Arguments go to Maven.
+# Installs what is missing: h2load, lintian, nginx, Chromium, Firefox, LibreOffice, Prometheus, mosquitto, rtl_433, the InfluxDB client,
+# aiosmtpd, the JavaScript clients and the linters; with micromamba also MongoDB, OpenSSH, the Python clients, the Parquet readers, k6 and
+# grpcurl. Arguments go to Maven.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . deploy/phases.sh
@@ -17,6 +18,8 @@ install_and_lint() {
   install_program python3-aiosmtpd aiosmtpd
   install_program nginx-light nginx /usr/sbin/nginx
   [ -n "${MESOHUB_CHROMIUM:-}" ] || install_program chromium chromium chromium-browser google-chrome
+  install_program firefox-esr firefox-esr firefox
+  install_program libreoffice-calc localc
   install_mongod
   install_erddapy
   install_parquet_readers
