@@ -69,7 +69,9 @@ final class Refusals {
         .putHeader("cache-control", "no-store");
     ResponseMarks.ofFailure(response, exchange.completeness(), failure);
     if (status == 401) {
-      response.putHeader("www-authenticate", "Bearer, Basic realm=\"mesohub\"");
+      // Offered Basic, Firefox asks for a password instead of letting a page ask for the token.
+      boolean isOfScript = rc.request().headers().contains("x-requested-with");
+      response.putHeader("www-authenticate", isOfScript ? "Bearer" : "Bearer, Basic realm=\"mesohub\"");
     }
     if (status == 429 || status == 503) {
       response.putHeader("retry-after", "1");

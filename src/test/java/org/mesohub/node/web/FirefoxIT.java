@@ -30,7 +30,6 @@ class FirefoxIT {
       data: '%s'
       listen: 127.0.0.1:0
       security:
-        anonymous: [read]
         tokens: [{principal: ops, token: %s, rights: [read, put, delete, curate, admin]}]
       """;
   private static final Instant START = Instant.parse("2024-06-01T00:00:00Z");
@@ -95,7 +94,6 @@ class FirefoxIT {
     cli.ok("put -", "network,station,name,latitude,longitude\nuni,ROOF,Physics roof,50,10\n");
 
     firefox.open(http.url("/"));
-    firefox.press("#user", "Sign in");
     firefox.until("document.activeElement.type === 'password'");
     firefox.type(TOKEN);
     firefox.press("dialog", "Continue");

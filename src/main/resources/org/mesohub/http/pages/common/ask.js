@@ -26,9 +26,10 @@ export function url(path, params = {}) {
   return made;
 }
 
-/** @type {(secret: string) => Record<string, string>} */
-export const authorization = (secret) =>
-  secret ? { authorization: `Bearer ${secret}` } : /** @type {Record<string, string>} */ ({});
+/** @type {(secret: string) => Record<string, string>} Without a token, it keeps the node from having the browser ask for a password. */
+export const authorization = (secret) => ({
+  [secret ? "authorization" : "x-requested-with"]: secret ? `Bearer ${secret}` : "fetch",
+});
 
 /**
  * The error of a response that is not OK.

@@ -8,6 +8,8 @@ import { h } from "../common/words.js";
 
 /** @typedef {import("./view.js").Context} Context */
 
+const MONTH = /^\d{4}-(0[1-9]|1[0-2])$/;
+
 /** @type {(context: Context, kind: "month" | "year", period: string) => HTMLElement[]} */
 function links({ stations: [station], state, units }, kind, period) {
   const options = {
@@ -41,16 +43,26 @@ export function reportLinks(context) {
   const complete = addDays(`${monthOf(null)}-01`, -1).slice(0, 7);
   const offered = h("span");
   const show = (/** @type {string} */ month) => {
-    if (/^\d{4}-\d\d$/.test(month))
+    if (MONTH.test(month))
       offered.replaceChildren(...links(context, "month", month), ...links(context, "year", month.slice(0, 4)));
   };
   const value = [min, complete, max].sort()[1];
   show(value);
-  const oninput = (/** @type {Event} */ event) => show(/** @type {HTMLInputElement} */ (event.target).value);
+  // Firefox and Safari show a text field.
+  const input = h("input", {
+    type: "month",
+    min,
+    max,
+    value,
+    pattern: MONTH.source,
+    title: `A month such as ${value}`,
+    oninput: () => show(input.value),
+    onchange: () => input.reportValidity(),
+  });
   return h(
     "div",
     { className: "periods" },
-    h("label", {}, "Month ", h("input", { type: "month", min, max, value, oninput })),
+    h("label", {}, "Month ", input),
     offered,
   );
 }
