@@ -20,7 +20,11 @@ import org.mesohub.weather.report.Report.Value;
  * styled by the page, and it has no text from stored data.
  */
 final class ReportChart {
-  private static final int WIDTH = 720;
+  private static final int WIDE = 720;
+
+  /** A phone enlarges it, so that its texts are as large as those of the tables. */
+  private static final int NARROW = 224;
+
   private static final int LEFT = 30;
   private static final int TITLE_HEIGHT = 14;
   private static final int TICK_PIXELS = 13;
@@ -32,21 +36,27 @@ final class ReportChart {
 
   private final List<Period> parts;
   private final boolean isYear;
+  private final int width;
   private final double step;
   private final StringBuilder svg = new StringBuilder();
 
   /** The lower edge of what has been drawn. */
   private int bottom;
 
-  private ReportChart(Report report) {
+  private ReportChart(Report report, int width) {
+    this.width = width;
     this.parts = report.parts();
     this.isYear = !report.period().label().contains("-");
-    this.step = (double) (WIDTH - LEFT) / Math.max(parts.size(), isYear ? 12 : 28);
+    this.step = (double) (width - LEFT) / Math.max(parts.size(), isYear ? 12 : 28);
   }
 
-  /** Empty if there is nothing to draw. */
+  /** The chart for paper, then that for a phone; empty if there is nothing to draw. */
   static String svg(Report report) {
-    var chart = new ReportChart(report);
+    return svg(report, WIDE) + svg(report, NARROW);
+  }
+
+  private static String svg(Report report, int width) {
+    var chart = new ReportChart(report, width);
     chart.temperature();
     chart.precipitation();
     return chart.bottom == 0 ? "" : chart.finish();
@@ -108,16 +118,20 @@ final class ReportChart {
     bottom = top + height;
     text(
         "title",
-        LEFT,
+        width == NARROW ? 0 : LEFT,
         top - 4,
         title + " (" + UnitSymbols.of(figure(parts.get(0), figure).unit()) + ")");
     if (withNormals && parts.stream().anyMatch(part -> !Double.isNaN(normal(part, figure)))) {
-      rectangle("normal", WIDTH - 52, top - 11, 14, 8);
-      text("end", WIDTH, top - 4, "normal");
+      if (width == NARROW) { // the title leaves no room beside it
+        top += TITLE_HEIGHT;
+        bottom += TITLE_HEIGHT;
+      }
+      rectangle("normal", width - 52, top - 11, 14, 8);
+      text("end", width, top - 4, "normal");
     }
     var axis = new Axis(low, high, bottom, top);
     for (double tick : axis.ticks(TICK_PIXELS)) {
-      rectangle("grid", LEFT, axis.at(tick) - 0.25, WIDTH - LEFT, 0.5);
+      rectangle("grid", LEFT, axis.at(tick) - 0.25, width - LEFT, 0.5);
       String label = new BigDecimal(tick, new MathContext(6)).stripTrailingZeros().toPlainString();
       text("end", LEFT - 4, axis.at(tick) + 3, label);
     }
@@ -131,9 +145,9 @@ final class ReportChart {
    */
   private void bar(String style, Axis axis, int part, double share, double from, double to) {
     if (to > from) {
-      double width = share * step;
+      double thickness = share * step;
       double height = Math.max(1, axis.at(from) - axis.at(to));
-      rectangle(style, middle(part) - width / 2, axis.at(from) - height, width, height);
+      rectangle(style, middle(part) - thickness / 2, axis.at(from) - height, thickness, height);
     }
   }
 
@@ -166,12 +180,15 @@ final class ReportChart {
     for (int i = 0; i < parts.size(); i++) {
       String label =
           isYear ? MONTH.format(YearMonth.parse(parts.get(i).label())) : Integer.toString(i + 1);
-      text("middle", middle(i), bottom + 10, label);
+      if (width == WIDE || (isYear ? i % 2 == 0 : i % 5 == 4 || i == 0)) {
+        text("middle", middle(i), bottom + 10, label);
+      }
     }
     return String.format(
         Locale.ROOT,
-        "<svg viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"Chart of the table below\">\n%s</svg>",
-        WIDTH,
+        "<svg%s viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"Chart of the table below\">\n%s</svg>",
+        width == NARROW ? " class=\"narrow\"" : "",
+        width,
         bottom + 12,
         svg);
   }

@@ -8,23 +8,26 @@ import org.mesohub.weather.report.Report;
 import org.mesohub.weather.report.Report.Cell;
 import org.mesohub.weather.report.Report.Table;
 
-/** Renders a report as one self-contained page without scripts, for A4 and Letter paper. */
+/** Renders a report as one self-contained page without scripts, for paper and for phones. */
 public final class ReportHtml {
   public static final String MEDIA_TYPE = "text/html; charset=utf-8";
 
+  /** The first style is of the document, and the page {@code #/report} nests the second. */
   private static final String HEAD =
       """
       <!DOCTYPE html>
       <html lang="en">
       <head>
       <meta charset="utf-8">
-      <meta name="viewport" content="width=760">
+      <meta name="viewport" content="width=device-width, initial-scale=1">
       <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
       <style>
       @page { margin: 9mm 10mm; }
-      html { font: 13px/1.25 Helvetica, Arial, sans-serif; color: #16202a; background: #fff; print-color-adjust: exact; }
-      body { max-width: 72rem; margin: 2rem auto; padding: 0 1rem; overflow-wrap: anywhere; }
-      @media print { html { font-size: 9.6px; line-height: 1.15; } body { max-width: none; margin: 0; padding: 0; } }
+      html { font-size: 13px; }
+      @media print { html { font-size: 9.6px; } }
+      </style>
+      <style>
+      .report { max-width: 72rem; margin: 2rem auto; padding: 0 1rem; box-sizing: content-box; font: 1rem/1.25 Helvetica, Arial, sans-serif; color: #16202a; background: #fff; print-color-adjust: exact; overflow-wrap: anywhere; }
       header { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: baseline; gap: .1rem 2rem; padding-bottom: .4rem; border-bottom: 2px solid #1d4e79; }
       h1, h2, p { margin: 0; }
       h1 { font-size: 1.9rem; }
@@ -55,8 +58,40 @@ public final class ReportHtml {
       dl { display: grid; grid-template-columns: max-content 1fr; gap: .1rem .8rem; margin: .7rem 0 0; font-size: .9rem; }
       dt { font-weight: bold; }
       dd { margin: 0; }
+      .columns { display: contents; }
+      svg.narrow { display: none; }
+      @media print { .report { max-width: none; margin: 0; padding: 0; line-height: 1.15; } }
+      @media screen {
+      .summaries { flex-wrap: wrap; row-gap: 0; }
+      .summaries table { width: 100%; }
+      .columns { display: block; flex: auto; overflow-x: auto; }
+      thead { white-space: normal; overflow-wrap: normal; }
+      }
+      @media screen and (max-width: 960px) {
+      .report { margin: 1rem auto; line-height: 1.4; }
+      table { margin-top: 1.2rem; }
+      caption span { position: sticky; left: 0; }
+      th, td { padding: .25rem .4rem; }
+      tbody tr, tfoot tr { background: #fff; }
+      thead tr { background: #e3ebf3; }
+      tr > :first-child { position: sticky; left: 0; background: inherit; }
+      dl { display: block; font-size: 1rem; }
+      dt { margin-top: .5rem; }
+      }
+      @media screen and (max-width: 560px) {
+      h1 { font-size: 1.6rem; }
+      h2 { font-size: 1.3rem; }
+      tr > :first-child { white-space: normal; overflow-wrap: normal; }
+      .summaries tbody th { min-width: 9rem; }
+      .wide caption span::after { content: " · swipe for more columns"; font-size: 1rem; font-weight: normal; color: #44525f; }
+      svg { display: none; }
+      svg.narrow { display: block; max-width: 30rem; margin-top: 1.2rem; }
+      }
       </style>
       """;
+
+  /** A table with more is likely to scroll on a phone. */
+  private static final int PHONE_COLUMNS = 6;
 
   private final StringBuilder html = new StringBuilder(HEAD);
 
@@ -71,7 +106,7 @@ public final class ReportHtml {
   private void write(Report report) {
     List<String> heading = report.heading();
     element("title", "", heading.get(0) + ": " + heading.get(1));
-    html.append("\n</head>\n<body>\n<header>");
+    html.append("\n</head>\n<body class=\"report\">\n<header>");
     for (int i = 0; i < heading.size(); i++) {
       element(i < 2 ? "h" + (i + 1) : "p", "", heading.get(i));
     }
@@ -91,8 +126,10 @@ public final class ReportHtml {
   }
 
   private void table(Table table) {
-    html.append("<table>");
-    element("caption", "", table.title());
+    String title = escaped(table.title());
+    html.append("<div class=\"columns" + (table.headings().size() > PHONE_COLUMNS ? " wide" : ""));
+    html.append("\" tabindex=\"0\" role=\"group\" aria-label=\"" + title + "\">");
+    html.append("<table><caption><span>" + title + "</span></caption>");
     List<Integer> groups = table.groups();
     groups.forEach(
         first -> html.append("<colgroup span=\"" + table.span(first) + "\"></colgroup>"));
@@ -109,7 +146,7 @@ public final class ReportHtml {
     html.append("</tr></thead>\n");
     rows("tbody", table.body());
     rows("tfoot", table.footer());
-    html.append("</table>\n");
+    html.append("</table></div>\n");
   }
 
   private void heading(String attributes, String text) {

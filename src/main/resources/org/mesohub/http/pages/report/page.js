@@ -1,38 +1,41 @@
-/** A climate report as a page to print. Unlike /report.html, it can use the sign-in. */
+/** A climate report as a page to read or print. Unlike /report.html, it can use the sign-in. */
 
 import { fetched } from "../common/ask.js";
+import { titleOf } from "../common/site.js";
 import { emptyState, errorMessage } from "../common/widgets.js";
+import { h } from "../common/words.js";
 
-let isOpen = false;
+const sheet = new CSSStyleSheet();
+
+/** @type {AbortController | undefined} */
+let pending;
 
 /** @type {(element: HTMLElement, html: string) => void} */
-function fillTab(element, html) {
-  // The Content-Security-Policy forbids the report's style element, so its rules are adopted.
-  const [, rules, markup] = /<style>(.*?)<\/style>(.*)/s.exec(html) ?? [];
+function fill(element, html) {
+  // The Content-Security-Policy forbids the report's style elements, so their rules are adopted.
+  const [, ofDocument, ofReport, markup] = /<style>(.*?)<\/style>\s*<style>(.*?)<\/style>(.*)/s.exec(html) ?? [];
   const report = new DOMParser().parseFromString(markup, "text/html");
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync(`${rules} body > :not(#${element.id}) { display: none; }`);
-  for (const own of document.styleSheets) own.disabled = true;
+  sheet.replaceSync(`${ofDocument} #${element.id} { ${ofReport} }`);
   document.adoptedStyleSheets = [sheet];
-  document.querySelector("meta[name=viewport]")?.setAttribute("content", "width=760");
-  document.title = report.title;
-  element.replaceChildren(...report.querySelectorAll("header, main > *"));
+  document.title = titleOf(report.title);
+  element.replaceChildren(h("div", { className: "report" }, ...report.querySelectorAll("header, main > *")));
 }
 
 /** @type {(element: HTMLElement, shown: Record<string, string>) => Promise<void>} */
 export async function show(element, { station, month, year, zone, units, "base-period": years }) {
-  if (isOpen) return hide();
-  isOpen = true;
+  hide();
+  pending = new AbortController();
+  const { signal } = pending;
   element.replaceChildren(emptyState("Compiling the report…"));
   try {
-    fillTab(
-      element,
-      await (await fetched("report.html", { station, month, year, zone, units, "base-period": years })).text(),
-    );
+    const response = await fetched("report.html", { station, month, year, zone, units, "base-period": years }, signal);
+    fill(element, await response.text());
   } catch (failure) {
-    element.replaceChildren(errorMessage(failure));
+    if (!signal.aborted) element.replaceChildren(errorMessage(failure));
   }
 }
 
-/** Restores the styles of the other pages. */
-export const hide = () => location.reload();
+export function hide() {
+  pending?.abort();
+  document.adoptedStyleSheets = [];
+}
