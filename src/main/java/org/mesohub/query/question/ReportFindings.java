@@ -37,16 +37,19 @@ record ReportFindings(List<String> events, List<Notice> notices) {
   /**
    * Never fails. Peers are read only for a station of theirs.
    *
+   * @param units of the values in the sentences; empty for metric ones
    * @param variant the station's listing and the caller's view
    */
   static Future<ReportFindings> of(
       ReadContext context,
       Selection rows,
       long asOfCommit,
+      String units,
       String variant,
       Supplier<Workspace> workspaces) {
     ReadContext local = context.aside().local();
-    Query.Builder values = Query.builder(rows).asOfCommit(asOfCommit);
+    Query.Builder values =
+        Query.builder(rows).asOfCommit(asOfCommit).units(units.isEmpty() ? "dictionary" : units);
     return context
         .asksPeers(rows)
         .compose(remote ->
@@ -55,7 +58,7 @@ record ReportFindings(List<String> events, List<Notice> notices) {
                 : RecentFindings.of(
                     local,
                     rows,
-                    variant + " " + asOfCommit,
+                    variant + " " + asOfCommit + " " + units,
                     () -> check(local, values, workspaces)))
         .map(ReportFindings::summarize)
         .otherwise(e -> new ReportFindings(List.of(), List.of(unchecked(e))));
@@ -78,7 +81,7 @@ record ReportFindings(List<String> events, List<Notice> notices) {
       Supplier<Workspace> workspaces,
       CompletableFuture<Void> done) {
     // Like the report, it leaves out bad values.
-    Query values = rows.units("dictionary").quality(Quality.REMOVE).build();
+    Query values = rows.quality(Quality.REMOVE).build();
     return new CheckQuery(values, ZoneOffset.UTC, true, System.currentTimeMillis() * 1_000)
         .start(context.aside(cluster -> Notice.plain(Severity.ERROR, UNREAD)), workspaces, done)
         .recover(e ->

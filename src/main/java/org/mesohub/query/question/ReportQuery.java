@@ -101,7 +101,12 @@ final class ReportQuery implements ReportAnswer {
     // Only the end of a record within reach of the period decides whether an event is ongoing.
     long end = Math.min(site.rows().toMicros(), checked.range().toMicros() + 3 * Day.MICROS);
     return ReportFindings.of(
-            context, checked, request.asOfCommit(), view.key() + " " + end, workspaces)
+            context,
+            checked,
+            request.asOfCommit(),
+            request.units(),
+            view.key() + " " + end,
+            workspaces)
         .map(findings -> new Subject(request, site, network, view.key(), findings))
         .compose(subject ->
             StatisticsQuery.of(context, new Question.Statistics(options, request.nowMicros()))

@@ -57,12 +57,12 @@ public final class WorkbookQuery {
     this.networks = networks;
     this.reads = new WorkbookReads(context, question, spaces, closed);
     context.notices().addAll(reads.request.assumptions());
-    this.parts =
-        gathered == null ? read(question) : Future.succeededFuture(finish(question, gathered));
+    this.parts = gathered == null ? read(question) : finish(question, gathered);
   }
 
   /** Throws unless the results have every named station; the read of rows knows former ids. */
-  private Supplier<Future<byte[]>> finish(Question.Workbook question, StationResults gathered) {
+  private Future<Supplier<Future<byte[]>>> finish(
+      Question.Workbook question, StationResults gathered) {
     Selection named = context.canonical(question.selection());
     Set<StationKey> listed = gathered.names.keySet();
     if (!unknown(named, listed.stream()).isEmpty()) {
@@ -71,7 +71,9 @@ public final class WorkbookQuery {
     var daily = new Question.Statistics(reads.daily(), question.nowMicros());
     var input = new GatheredStatistics(vertx, daily, gathered, context.notices(), spaces);
     closed.thenRun(input::close);
-    return open(reads.book(gathered), input, input.next(rows -> rows));
+    return context
+        .stations(question.selection())
+        .map(stations -> open(reads.book(gathered, stations), input, input.next(rows -> rows)));
   }
 
   private Future<Supplier<Future<byte[]>>> read(Question.Workbook question) {
@@ -100,7 +102,7 @@ public final class WorkbookQuery {
         .compose(aggregated -> reads.describe(listed, new StationResults()))
         .map(described -> {
           context.notices().addAll(described.notices);
-          return open(reads.book(described), input, first);
+          return open(reads.book(described, listed), input, first);
         });
   }
 

@@ -1,6 +1,7 @@
 package org.mesohub.query.question;
 
 import io.vertx.core.Future;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +13,8 @@ import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.ResultDrain;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.ReadCode;
 import org.mesohub.observation.station.Approval;
 import org.mesohub.observation.station.Edit;
@@ -81,7 +84,7 @@ final class WorkbookReads {
         Query.builder(daily.selection).variables(CHECKED).asOfCommit(daily.asOfCommit);
     Query marked = values.quality(Quality.MARK).build();
     Supplier<Future<List<Event>>> check =
-        () -> ReportFindings.events(context, values, spaces, done);
+        () -> ReportFindings.events(context, values.units("dictionary"), spaces, done);
     String variant = "workbook " + context.view().key() + " " + daily.asOfCommit;
     return readSuspects(marked, into.suspects, done)
         .compose(read -> context.hasPeers())
@@ -128,7 +131,10 @@ final class WorkbookReads {
         .compose(open -> ResultDrain.into(open, take));
   }
 
-  DailyWorkbook book(StationResults described) {
+  DailyWorkbook book(StationResults described, List<StationInfo> listed) {
+    var records = new HashMap<StationKey, TimeRange>();
+    listed.forEach(
+        one -> records.put(one.key(), new TimeRange(one.firstMicros(), one.lastMicros() + 1)));
     boolean isChecked =
         described.notices.stream().noneMatch(one -> one.code() == ReadCode.REPORT_NOT_CHECKED);
     Stream<Finding> findings =
@@ -136,6 +142,7 @@ final class WorkbookReads {
     return new DailyWorkbook(
         request,
         described.names,
+        records,
         isChecked ? findings.collect(Collectors.groupingBy(Finding::station)) : null,
         described.suspects,
         described.finalPeriods);

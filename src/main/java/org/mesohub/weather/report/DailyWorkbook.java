@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.dhatim.fastexcel.StyleSetter;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
@@ -72,6 +73,7 @@ public final class DailyWorkbook {
   private final IndexRequest request;
   private final List<String> units;
   private final Map<StationKey, String> names;
+  private final Map<StationKey, TimeRange> records;
   private final @Nullable Map<StationKey, List<Finding>> findings;
   private final Map<String, Integer> nameCounts = new HashMap<>();
   private final SuspectTimes suspects;
@@ -84,11 +86,13 @@ public final class DailyWorkbook {
   private final Set<String> estimates = new HashSet<>();
 
   /**
+   * @param records from the first row of each station to its last
    * @param findings the unreviewed ones of temperature and rain; null if the checks failed
    */
   public DailyWorkbook(
       IndexRequest request,
       Map<StationKey, String> names,
+      Map<StationKey, TimeRange> records,
       @Nullable Map<StationKey, List<Finding>> findings,
       SuspectTimes suspects,
       Map<StationKey, List<TimeRange>> finalPeriods) {
@@ -96,6 +100,7 @@ public final class DailyWorkbook {
     this.request = request;
     this.units = request.columns().stream().map(one -> UnitSymbols.of(one.unit())).toList();
     this.names = names;
+    this.records = records;
     this.findings = findings;
     this.suspects = suspects;
     names
@@ -124,7 +129,8 @@ public final class DailyWorkbook {
   }
 
   /** Takes rows of the {@link #INDICES}, and returns the next bytes of the file. */
-  public byte[] add(List<StatisticsRow> rows) throws IOException {
+  public byte[] add(List<StatisticsRow> all) throws IOException {
+    List<StatisticsRow> rows = all.stream().filter(this::isInRecord).toList();
     if (row + rows.size() >= Worksheet.MAX_ROWS) {
       throw InvalidQueryException.tooLarge(
           "an Excel sheet holds at most 1,048,575 rows; choose fewer days or stations");
@@ -134,6 +140,13 @@ public final class DailyWorkbook {
     byte[] bytes = pending.toByteArray();
     pending.reset();
     return bytes;
+  }
+
+  /** A day before the first row may have the amount that this row reports. */
+  private boolean isInRecord(StatisticsRow day) {
+    return !records.getOrDefault(day.station(), TimeRange.ALL).intersect(day.range()).isEmpty()
+        || IntStream.range(0, FIGURES.size()).anyMatch(at -> !Double.isNaN(day.values()[at]))
+        || leftOver.containsKey(day.period() + day.station());
   }
 
   private void day(StatisticsRow day) {

@@ -249,6 +249,9 @@ class StationPageIT {
 
       assertThat(node.page("/report.html?station=PEAK&month=2021-06"))
           .contains("nobody has reviewed", "<dt>Unreviewed", "frozen");
+      assertThat(node.page("/report.html?station=PEAK&month=2021-06&units=us"))
+          .containsPattern("frozen[^<]*°F")
+          .doesNotContain("°C");
 
       browser.open(url("/#/station?station=uni/PEAK&from=2021-06-04&to=2021-06-04"));
       browser.awaitText(PAGE, "Reported extremes");
@@ -258,6 +261,10 @@ class StationPageIT {
       browser.click(".period [value=flag]");
       save(browser, "logger hangs");
       browser.awaitText("#history", "From 2021-06-04 00:00 on");
+
+      browser.open(url("/#/data?station=uni/PEAK&from=2021-06-04&every=day&qc=keep"));
+      browser.awaitText("#download-result", "leave out values that are flagged bad");
+      browser.until("document.querySelector('#download-findings').textContent === ''");
       assertThat(browser.complaints()).isEmpty();
     }
   }
