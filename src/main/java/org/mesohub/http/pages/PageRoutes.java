@@ -64,6 +64,8 @@ public final class PageRoutes {
               Endpoint.get("/pages/variables", PageRoutes::variables),
               Endpoint.get("/pages/columns", PageRoutes::ownColumns),
               Endpoint.get("/pages/series", PageRoutes::series),
+              Endpoint.get("/pages/reports", (routes, e) -> ReadableFiles.reports(e)),
+              Endpoint.get("/pages/statistics", (routes, e) -> ReadableFiles.statistics(e)),
               Endpoint.get("/pages/stations", PageRoutes::stations),
               Endpoint.get("/pages/networks", PageRoutes::networks),
               Endpoint.get("/pages/network-ids", PageRoutes::networkIds),

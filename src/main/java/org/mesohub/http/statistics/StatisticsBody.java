@@ -10,7 +10,7 @@ import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.ResponseMetadata;
-import org.mesohub.http.wire.statistics.StatisticsTable;
+import org.mesohub.http.statistics.StatisticsRoutes.Output;
 import org.mesohub.http.wire.table.TableWriter;
 import org.mesohub.query.context.Notices;
 import org.mesohub.query.question.StatisticsResult;
@@ -21,23 +21,21 @@ final class StatisticsBody implements BodySource {
 
   private final StatisticsResult stream;
   private final Notices notices;
-  private final Function<StatisticsTable, TableWriter> writers;
+  private final Function<StatisticsResult, Output> outputs;
   private final BodyEncoder encoder;
   private final ByteBuilder text = new ByteBuilder(1_024);
   private Map<String, String> trailers = Map.of();
   private @Nullable Output output;
   private boolean ended;
 
-  private record Output(StatisticsTable table, TableWriter writer) {}
-
   StatisticsBody(
       StatisticsResult stream,
       Notices notices,
-      Function<StatisticsTable, TableWriter> writers,
+      Function<StatisticsResult, Output> outputs,
       BodyEncoder encoder) {
     this.stream = stream;
     this.notices = notices;
-    this.writers = writers;
+    this.outputs = outputs;
     this.encoder = encoder;
   }
 
@@ -49,13 +47,12 @@ final class StatisticsBody implements BodySource {
   private Buffer encode(List<StatisticsRow> rows) {
     text.clear();
     if (output == null) {
-      var table = StatisticsTable.of(stream.columns(), stream.indexColumns());
-      output = new Output(table, writers.apply(table));
-      output.writer.head(text);
+      output = outputs.apply(stream);
+      output.writer().head(text);
     }
-    TableWriter writer = output.writer;
+    TableWriter writer = output.writer();
     if (!rows.isEmpty()) {
-      writer.rows(output.table.rows(rows), text);
+      writer.rows(output.rows().apply(rows), text);
       return encoder.encode(text);
     }
     ended = true;

@@ -2,6 +2,7 @@ package org.mesohub.http.statistics;
 
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.function.Function;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.HttpInterface.Audience;
@@ -13,10 +14,14 @@ import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.wire.statistics.StatisticsFormats;
 import org.mesohub.http.wire.statistics.StatisticsParams;
 import org.mesohub.http.wire.statistics.StatisticsTable;
+import org.mesohub.http.wire.table.Rows;
+import org.mesohub.http.wire.table.TableWriter;
 import org.mesohub.query.question.Question;
 import org.mesohub.query.question.StatisticsAnswer;
+import org.mesohub.query.question.StatisticsResult;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.weather.statistics.StatisticsOptions;
+import org.mesohub.weather.statistics.StatisticsRow;
 
 /** Serves {@code /stats.FORMAT} and {@code /indices.FORMAT}. */
 public final class StatisticsRoutes {
@@ -46,33 +51,52 @@ public final class StatisticsRoutes {
               : "index: does not apply to /stats; request /indices." + format);
     }
     FormulaGuard guard = exchange.formulaGuard();
-    // No key: the name of the query's read covers the request, the clock and the stations.
+    serve(
+        exchange,
+        options,
+        StatisticsFormats.writer(format, new StatisticsTable(List.of()).columns(), guard)
+            .mediaType(),
+        "",
+        result -> {
+          var table = StatisticsTable.of(result.columns(), result.indexColumns());
+          return new Output(table::rows, StatisticsFormats.writer(format, table.columns(), guard));
+        });
+  }
+
+  /** How the rows of statistics become a file. */
+  public record Output(Function<List<StatisticsRow>, Rows> rows, TableWriter writer) {}
+
+  /**
+   * @param key what the output depends on; the name of the query's read covers the request, the
+   *     clock and the stations
+   * @param outputs called with the first rows
+   */
+  public static void serve(
+      Exchange exchange,
+      StatisticsOptions options,
+      String mediaType,
+      String key,
+      Function<StatisticsResult, Output> outputs) {
     exchange
         .respond()
         .serve(
-            StatisticsFormats.writer(format, new StatisticsTable(List.of()).columns(), guard)
-                .mediaType(),
-            "",
+            mediaType,
+            key,
             null,
             () ->
                 exchange
                     .answerer()
                     .statistics(new Question.Statistics(options, exchange.nowMicros()))
-                    .compose(query -> content(exchange, query, format, guard)));
+                    .compose(query -> content(exchange, query, outputs)));
   }
 
   private static Future<Content> content(
-      Exchange exchange, StatisticsAnswer query, String format, FormulaGuard guard) {
-
+      Exchange exchange, StatisticsAnswer query, Function<StatisticsResult, Output> outputs) {
     return Content.of(
         PreparedReads.of(query::prepare),
         (reads, encoder) -> {
           var stream = query.open(exchange.vertx(), reads.get(0), exchange::workspace);
-          return new StatisticsBody(
-              stream,
-              exchange.notices(),
-              table -> StatisticsFormats.writer(format, table.columns(), guard),
-              encoder);
+          return new StatisticsBody(stream, exchange.notices(), outputs, encoder);
         });
   }
 }

@@ -45,6 +45,7 @@ class PeerCallFailuresIT {
           "/indices.csv?index=TXx,RR&every=day&" + DAYS,
           "/report.json?station=FAR&month=2020-01",
           "/workbook.xlsx?station=OWN,FAR&" + DAYS,
+          "/pages/reports?station=OWN,FAR&var=air_temperature&" + DAYS,
           "/check.csv?station=OWN&" + DAYS,
           "/check.csv?" + DAYS,
           "/overview.csv?scope=all&station=MISSPELT");

@@ -248,6 +248,72 @@ class ArchivePagesIT {
     }
   }
 
+  @Test
+  @Tag("long")
+  void theDownloadFormKeepsTheHoursOfALinkUntilADayIsChanged() throws Exception {
+    try (Browser browser = CHROMIUM.newBrowser()) {
+      String hours = "from=2019-01-05T18:00:00Z&to=2019-01-06T02:00:00Z";
+      browser.open(http.url("/#/data?station=old/DECADE&units=english&" + hours));
+      browser.awaitText("#download-result", "2019-01-05 11:00 to 2019-01-05 19:00");
+      browser.until("document.querySelector('#workbook [name=last]')?.value === '2019-01-05'");
+      browser.click(".variables [value$=amount]");
+      assertThat(linkedFile(browser))
+          .hasSize(1 + 9)
+          .startsWith(
+              "Network,Station,Time (UTC-07:00),Time (UTC),Temperature (°F),\"Precipitation, 1 h (in)\"",
+              "old,DECADE,2019-01-05 11:00,2019-01-05 18:00,32.0,0.0");
+      browser.click("#download summary");
+      assertThat(download(browser, "DECADE").text().lines()).hasSize(1 + 9);
+
+      choose(browser, "zone", "UTC");
+      assertThat(linkedFile(browser)).hasSize(1 + 9).first().asString().doesNotContain("07:00");
+      choose(browser, "to", "2019-01-05");
+      assertThat(linkedFile(browser)).hasSize(1 + 24);
+      choose(browser, "every", "day");
+      assertThat(linkedFile(browser).get(1)).contains("2019-01-05,Temperature (°F),32.0,68.0");
+      assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  private static List<String> linkedFile(Browser browser) throws Exception {
+    String link = browser.value("document.querySelector('#download-result a[download]').href");
+    String csv = http.get(link.substring(http.url("").length())).expect(200).text();
+    return csv.replace("\uFEFF", "").lines().toList();
+  }
+
+  @Test
+  @Tag("long")
+  void aReportIsReadOnAPhoneAndLeftWithoutAReload() throws Exception {
+    String smallestText =
+        """
+        Math.min(...[...document.querySelectorAll('.report :is(p, th, td, dd, text)')]
+          .filter(e => e.getBoundingClientRect().width)
+          .map(e => parseFloat(getComputedStyle(e).fontSize) * (e.getScreenCTM?.().a ?? 1)))
+        """;
+    String overflow = "(e => e.scrollWidth - e.clientWidth)(document.querySelector('%s'))";
+    try (Browser browser = CHROMIUM.newBrowser()) {
+      browser.emulatePhone();
+      for (String page : List.of("/report.html?year=2019", "/#/report?month=2019-01")) {
+        browser.open(http.url(page + "&station=old/DECADE"));
+        browser.awaitText(".report", "Climate summary", "Degree days");
+        assertThat(browser.value("innerWidth")).as(page).isEqualTo("390");
+        assertThat(browser.value(overflow.formatted("html"))).as(page).isEqualTo("0");
+        assertThat(Double.parseDouble(browser.value(smallestText))).isGreaterThanOrEqualTo(13);
+      }
+      assertThat(browser.value(overflow.formatted("#report-page"))).isEqualTo("0");
+      browser.value("window.stayed = true");
+      browser.click("#menu");
+      browser.until("document.querySelector('#help').checkVisibility()");
+      browser.click("nav a[href=\"#/data\"]");
+      browser.awaitText("#data-page", "Download data");
+      assertThat(browser.value("window.stayed && !document.adoptedStyleSheets.length"))
+          .isEqualTo("true");
+      browser.value("history.back()");
+      browser.awaitText(".report", "January 2019");
+      browser.assertAccessible();
+    }
+  }
+
   private static void choose(Browser browser, String name, String value) throws Exception {
     browser.value(
         "Object.assign(document.querySelector('[name=%s]'), {value: '%s'}).dispatchEvent(new Event('change', {bubbles: true}))"

@@ -175,6 +175,85 @@ class WorkbookIT {
     assertThat(convert(" ".repeat((16 << 20) + 1), GUEST).expect(413).text()).contains("16 MiB");
   }
 
+  private static List<String> csv(HttpProbe files, String path) {
+    String text = files.get(path).expect(200).text();
+    assertThat(text).startsWith("\uFEFF");
+    return text.substring(1).lines().toList();
+  }
+
+  @Test
+  void theFilesOfTheDataPageAreForPeople(@TempDir Path data) throws Exception {
+    try (var own = new NodeFixture(data)) {
+      String rain = "lwe_thickness_of_precipitation_amount";
+      own.put(
+          """
+          network,station,time,air_temperature[Cel],wind_speed[m/s],RAIN[mm]/3600s,RAIN[mm]/600s
+          farm,A,2020-11-01T04:00Z,1,,,
+          farm,A,2020-11-01T06:00Z,10,0,25.4,
+          farm,A,2020-11-01T07:00Z,5,,T,
+          farm,B,2020-11-01T06:30:15Z,0,,,1
+          farm,B,2020-11-01T07:30Z,15,,,
+          other,A,2020-11-01T06:00Z,20,,,
+          other,B,2020-11-01T06:00Z,25,,,
+          """
+              .replace("RAIN", rain)
+              .getBytes(StandardCharsets.UTF_8));
+      own.put(
+          "network,station,latitude,longitude,timezone\nfarm,A,41,-90,America/Chicago\nfarm,B,41,-120,America/Los_Angeles\n"
+              .getBytes(StandardCharsets.UTF_8));
+      var files = new HttpProbe(own.port());
+      String day = "&from=2020-11-01&to=2020-11-02&units=us";
+      String reports = "/pages/reports?var=air_temperature,wind_speed," + rain + day;
+
+      assertThat(csv(files, reports + "&station=farm/A"))
+          .containsExactly(
+              "Network,Station,Time (America/Chicago),Time (UTC),Temperature (°F),Wind speed (mph),\"Precipitation, 1 h (in)\"",
+              "farm,A,2020-11-01 01:00,2020-11-01 06:00,50.0,0.0,1.0",
+              "farm,A,2020-11-01 01:00,2020-11-01 07:00,41.0,,T");
+      assertThat(lines(files.get(reports + "&station=farm/A&format=xlsx").expect(200).bytes()))
+          .contains(
+              "farm|A|2020-11-01T01:00 as yyyy-mm-dd hh:mm|2020-11-01T07:00 as yyyy-mm-dd hh:mm|41.0||T");
+      assertThat(csv(files, reports + "&station=farm/B,other/A"))
+          .as("each station has its own day, and the gauge of B has no value on it")
+          .containsExactly(
+              "Network,Station,Time (local),Time zone,Time (UTC),Temperature (°F)",
+              "farm,B,2020-11-01 00:30,America/Los_Angeles,2020-11-01 07:30,59.0",
+              "other,A,2020-11-01 06:00,UTC,2020-11-01 06:00,68.0");
+      assertThat(csv(files, reports + "&station=farm/B&zone=UTC"))
+          .startsWith(
+              "Network,Station,Time (UTC),Temperature (°F),\"Precipitation, 10 min (in)\"",
+              "farm,B,2020-11-01 06:30:15,32.0,0.04");
+      assertThat(files.get("/pages/reports?var=air_temperature&to=2000").expect(404).text())
+          .contains("choose other dates");
+
+      String statistics = "/pages/statistics?station=farm/A&every=day" + day;
+      String period = "2020-11-01 00:00,2020-11-02 00:00,2020-11-01 05:00,2020-11-02 06:00";
+      assertThat(csv(files, statistics + "&var=daily_temperature,precipitation,wind_speed.max"))
+          .satisfiesExactly(
+              line ->
+                  assertThat(line)
+                      .startsWith("Network,Station,Period,Variable,Minimum,Maximum,Mean,Total,")
+                      .endsWith("End (America/Chicago),Start (UTC),End (UTC)"),
+              line ->
+                  assertThat(line)
+                      .startsWith("farm,A,2020-11-01,Temperature (°F),41.0,50.0,")
+                      .endsWith("incomplete," + period),
+              line -> assertThat(line).startsWith("farm,A,2020-11-01,Precipitation (in),"),
+              line -> assertThat(line).contains("\"Wind speed, daily high (mph)\""));
+      assertThat(lines(files.get(statistics + "&var=temp&format=xlsx").expect(200).bytes()).get(1))
+          .startsWith("farm|A|2020-11-01|Temperature (°F)|41.0|50.0|45.5|");
+    }
+  }
+
+  @Test
+  void keepsToTheRecordOfEachStation() throws Exception {
+    String century = "/workbook.xlsx?network=uni&from=1990&to=2025";
+    assertThat(lines(http.get(century, OPS).expect(200).bytes()))
+        .filteredOn(line -> line.endsWith("|provisional"))
+        .map(line -> line.substring(0, line.indexOf("|||")))
+        .containsExactly("G|2024-05-01", "G|2024-05-02", "G|2024-05-03", "OLD|2020-05-03");
+  }
+
   @Test
   void marksWhatIsNoPlainValue() throws Exception {
     assertThat(lines(http.get(MAY, OPS).expect(200).bytes()))
@@ -182,7 +261,6 @@ class WorkbookIT {
             "Station|Date|High (°C)|Low (°C)|Rain (mm)|Note|Station id|Status",
             "=1+<2>|2024-05-01|23.0 as 0.0|0.0 as 0.0|||other/H|provisional",
             "=1+<2>|2024-05-02|29.0 as 0.0\\*|24.0 as 0.0\\*||High incomplete; Low incomplete|other/H|provisional",
-            "=1+<2>|2024-05-03|||||other/H|provisional",
             "G|2024-05-01|||0.0 as \\T|Rain trace|uni/G|provisional",
             "G|2024-05-02|||||uni/G|provisional",
             "G|2024-05-03|||25.4 as 0.0||uni/G|provisional")
@@ -249,7 +327,7 @@ class WorkbookIT {
     options.indices = DailyWorkbook.INDICES;
     var book =
         new DailyWorkbook(
-            new IndexRequest(options, 0), Map.of(), null, new SuspectTimes(), Map.of());
+            new IndexRequest(options, 0), Map.of(), Map.of(), null, new SuspectTimes(), Map.of());
     var key = new StationKey("x", "S");
     double[] values = {9, Double.NaN, 0};
     var day = new StatisticsRow(key, "2024-05-01", "Z", TimeRange.ALL, "", "", values, 1, "");
@@ -275,8 +353,16 @@ class WorkbookIT {
     options.indices = DailyWorkbook.INDICES;
     var book =
         new DailyWorkbook(
-            new IndexRequest(options, 0), Map.of(), Map.of(), new SuspectTimes(), Map.of());
-    assertThatThrownBy(() -> book.add(Collections.nCopies(1_048_576, null)))
+            new IndexRequest(options, 0),
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            new SuspectTimes(),
+            Map.of());
+    var key = new StationKey("x", "S");
+    var day =
+        new StatisticsRow(key, "2024-05-01", "Z", TimeRange.ALL, "", "", new double[3], 1, "");
+    assertThatThrownBy(() -> book.add(Collections.nCopies(1_048_576, day)))
         .hasMessageContaining("at most 1,048,575 rows");
   }
 

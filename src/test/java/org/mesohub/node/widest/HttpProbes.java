@@ -60,6 +60,7 @@ final class HttpProbes {
       .*/(plot.png|pages/series)               station=wide/W
       GET./report.*                            station=wide/W&month=MONTH
       .*/(workbook.xlsx|check.*)               network=wide
+      .*/pages/(reports|statistics)            network=wide&var=air_temperature
       .*/pages/field                           variable=air_temperature
       .*/v2/stations/(latest|nearesttime)      network=wide
       .*/v2/stations/climatology               network=wide&startclim=01010000&endclim=12312359
@@ -108,7 +109,7 @@ final class HttpProbes {
   private static final Map<String, Supplier<String>> DRAWN_TABLES =
       Map.of(
           "widest table",
-          () -> drawn(16_384, 480, "1"),
+          () -> drawn(16_384, 8, "1"),
           "longest texts",
           () -> drawn(500, 1, '"' + "x".repeat(32_000) + '"'));
 

@@ -23,16 +23,19 @@ final class Quantities {
 
   /** The quantities of an answer, positions apart, in its order. */
   static List<Column> of(List<Column> answer, DisplayUnits system) {
+    return withPositions(
+        answer.stream().filter(column -> !POSITION.contains(column.variable())).toList(), system);
+  }
+
+  static List<Column> withPositions(List<Column> answer, DisplayUnits system) {
     var targets = new LinkedHashSet<Column>();
     for (Map.Entry<Column, List<Column>> stored : Channels.byQuantity(answer).entrySet()) {
       Column quantity = stored.getKey();
-      if (!POSITION.contains(quantity.variable())) {
-        boolean isOwn =
-            quantity.kind() != ValueKind.TEXT
-                && VariableDictionary.variable(quantity.variable()).isEmpty();
-        Channels.inUnits(quantity, stored.getValue(), variable -> Wording.unit(variable, system))
-            .forEach(column -> targets.add(isOwn ? column.withUnit(system.unit(column)) : column));
-      }
+      boolean isOwn =
+          quantity.kind() != ValueKind.TEXT
+              && VariableDictionary.variable(quantity.variable()).isEmpty();
+      Channels.inUnits(quantity, stored.getValue(), variable -> Wording.unit(variable, system))
+          .forEach(column -> targets.add(isOwn ? column.withUnit(system.unit(column)) : column));
     }
     return new ArrayList<>(targets);
   }

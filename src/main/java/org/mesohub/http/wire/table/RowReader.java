@@ -19,14 +19,26 @@ public final class RowReader {
    * @param answer columns of the answer's header
    */
   public RowReader(List<TableColumn> columns, List<Column> answer) {
-    this.columns = List.copyOf(columns);
-    this.values =
+    this(
+        columns,
         Channels.withPlainNames(
             answer,
             columns.stream()
                 .filter(column -> column.source() == TableColumn.Source.VALUE)
                 .map(column -> Objects.requireNonNull(column.quantity()))
-                .toList());
+                .toList()));
+  }
+
+  private RowReader(List<TableColumn> columns, Channels values) {
+    this.columns = List.copyOf(columns);
+    this.values = values;
+  }
+
+  /** Reads only values, and each into one column: a plain name takes no substitutes. */
+  public static RowReader ofSensors(List<Column> sensors, List<Column> answer) {
+    return new RowReader(
+        sensors.stream().map(sensor -> TableColumns.of(sensor, false)).toList(),
+        new Channels(answer, sensors));
   }
 
   /** The rows of a batch, all of them. */

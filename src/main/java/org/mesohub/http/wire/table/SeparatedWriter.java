@@ -39,7 +39,7 @@ public final class SeparatedWriter implements TableWriter {
   }
 
   /** Leaves missing numbers empty, as lists of observations do. */
-  SeparatedWriter withoutNaN() {
+  public SeparatedWriter withoutNaN() {
     writesNaN = false;
     return this;
   }

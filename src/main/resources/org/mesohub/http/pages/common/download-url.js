@@ -51,10 +51,13 @@ export const selectionParams = (stations) =>
     ? { network: "", station: stations.map(({ key }) => key).join() }
     : { network: stations[0].network, station: "" };
 
-/** @type {(format: string, params: Record<string, string>) => string} */
-export function statisticsUrl(format, params) {
+/** @type {(path: string, params: Record<string, string>) => string} */
+export function fileUrl(path, params) {
   const query = Object.entries({ ...params, partial: "deny" })
     .filter(([, value]) => value)
     .map(([name, value]) => `${name}=${encode(value)}`);
-  return `${url(`stats.${format}`)}?${query.join("&")}`;
+  return `${url(path)}?${query.join("&")}`;
 }
+
+/** @type {(format: string, params: Record<string, string>) => string} */
+export const statisticsUrl = (format, params) => fileUrl(`stats.${format}`, params);

@@ -2,13 +2,14 @@
 
 import { STATION_ZONES } from "../common/site.js";
 import { askPartial } from "../common/ask.js";
-import { selectionParams, statisticsUrl, tableUrl } from "../common/download-url.js";
+import { fileUrl, selectionParams, statisticsUrl, tableUrl } from "../common/download-url.js";
 import { findingsNotice } from "./findings.js";
 import { markArrived, markLate } from "../common/late.js";
+import { bounds, commonZone, dateOf, instants, isInstant } from "./period.js";
 import { lookUp, searchBox } from "../common/search.js";
 import { codeBlock, downloadLink, snippets } from "../common/snippets.js";
 import { dailyExtremes, isPrecipitation, isSeriesOf, longInterval, records } from "../common/statistics.js";
-import { UTC, addDays, isDate, iso, localDate, namedZone, startOfDay, stationZone } from "../common/time.js";
+import { isDate, iso, namedZone, periodText } from "../common/time.js";
 import { UNIT_CHOICES, displayUnits, isEnglish, unitOf } from "../common/units.js";
 import { chip, emptyState, errorMessage, note, optionList, replaceContent } from "../common/widgets.js";
 import { VARIABLES, h, variable } from "../common/words.js";
@@ -32,6 +33,8 @@ const UNITS = Object.fromEntries(
   ]),
 );
 const FORMATS = { csv: "CSV", xlsx: "Excel (xlsx)", parquet: "Parquet", ndjson: "JSON lines" };
+/** The formats that have labels and local times. */
+const FOR_PEOPLE = ["csv", "xlsx"];
 const QUALITY = { remove: "Leave out", keep: "Keep" };
 const BASES = { summary: "Daily summary, as in reports", samples: "Each column's own values" };
 
@@ -129,18 +132,12 @@ async function describe(keys, whole) {
 }
 
 /**
- * The zone of the dates of raw reports. They have one range, so it is UTC unless the stations share their zone.
- * @type {(stations: Station[], choice: string) => import("../common/time.js").Zone}
+ * The URLs of the same rows with labels and local times, and with ids and UTC.
+ * @type {(stations: Station[], variables: Variable[], options: Record<string, string>) => {readable: string, plain: string}}
  */
-function zoneOfDays(stations, choice) {
-  if (choice !== STATION_ZONES) return choice === UTC.id ? UTC : (namedZone(choice) ?? UTC);
-  const [first, ...others] = stations.map(stationZone);
-  return others.every(({ id }) => id === first.id) ? first : UTC;
-}
-
-/** @type {(stations: Station[], variables: Variable[], options: Record<string, string>) => string} */
-function downloadUrl(stations, variables, { from, to, every, zone, units, format, qc, basis }) {
-  const end = to && addDays(to, 1);
+function downloadUrls(stations, variables, { from, to, every, zone, units, format, qc, basis }) {
+  const days = commonZone(stations, zone);
+  const shared = { ...bounds({ from, to }, days), zone, qc };
   if (every) {
     const names = new Set(
       variables.flatMap((one) =>
@@ -151,34 +148,58 @@ function downloadUrl(stations, variables, { from, to, every, zone, units, format
             : one.id,
       ),
     );
-    return statisticsUrl(format, {
+    const params = {
       ...selectionParams(stations),
       var: [...names].join(),
-      from,
-      to: end,
+      ...shared,
       every,
-      zone,
       units: displayUnits(units),
-      qc,
       empty: "true",
-    });
+    };
+    return { readable: fileUrl("pages/statistics", { ...params, format }), plain: statisticsUrl(format, params) };
   }
-  const columns = ["network", "station", "time", ...variables.flatMap((one) => one.columns)];
-  const days = zoneOfDays(stations, zone);
-  const start = (/** @type {string} */ date) => (days.id === UTC.id ? date : iso(startOfDay(date, days)));
-  return tableUrl(
-    format,
-    stations,
-    columns,
-    [from && `time>=${start(from)}`, end && `time<${start(end)}`, `.units=${displayUnits(units)}`, `.qc=${qc}`].filter(
-      Boolean,
+  const ids = variables.map(({ id }) => id).join();
+  const range = instants({ from, to }, days);
+  return {
+    readable: fileUrl("pages/reports", { ...selectionParams(stations), var: ids, ...shared, units, format }),
+    plain: tableUrl(
+      format,
+      stations,
+      ["network", "station", "time", ...variables.flatMap((one) => one.columns)],
+      [
+        from && `time>=${iso(range.from)}`,
+        to && `time<${iso(range.to)}`,
+        `.units=${displayUnits(units)}`,
+        `.qc=${qc}`,
+      ].filter(Boolean),
     ),
+  };
+}
+
+/** @type {(options: Record<string, string>, withRain: boolean) => HTMLElement} */
+function explanation({ every, format, basis, qc }, withRain) {
+  return note(
+    every
+      ? "One row per station, variable and period, with its coverage: minimum, maximum and mean, or the total of precipitation. Periods without data are listed too."
+      : "One row per report, with a column for each sensor and interval.",
+    isOfDays(every) &&
+      (basis === "summary"
+        ? "A day's mean temperature is halfway between its low and its high. Monthly tables have their own rows. For a station with one or two readings a day, choose “Each column's own values”."
+        : "Highs and lows of samples can differ from those of reports, which include the extremes that a station records."),
+    !every &&
+      withRain &&
+      "Precipitation reports can overlap, and counters are running totals: choose statistics for totals.",
+    qc === "keep" &&
+      (every
+        ? "Statistics leave out values that are flagged bad, even with “Keep”."
+        : "Values that are flagged bad are included."),
+    format === "xlsx" && "A table of more than 1,048,575 rows is refused.",
   );
 }
 
 /** @type {(selection: Selection, chosen: Set<string>, options: Record<string, string>, findings: ReturnType<typeof findingsNotice>) => HTMLElement[]} */
 function result({ stations, variables, namesakes }, chosen, options, findings) {
-  const { from, to, every, format, basis } = options;
+  const { from, to, every, format, zone } = options;
   // Stations report precipitation under different variables: as amounts, or as counters.
   const withRain = variables.some(({ id }) => chosen.has(id) && isPrecipitation(id));
   const wanted = variables.filter(
@@ -186,23 +207,32 @@ function result({ stations, variables, namesakes }, chosen, options, findings) {
   );
   if (!stations.length) return [emptyState("Add a station or choose a network to get a file.")];
   if (!wanted.length) return [emptyState("Choose at least one variable.")];
-  if ([from, to].some((date) => date && !isDate(date)) || (to && from > to))
-    return [errorMessage("Enter valid dates, the first not after the last.")];
-  const address = downloadUrl(stations, wanted, options);
-  const { pandas, R } = snippets(address, format, !every);
+  const days = commonZone(stations, zone);
+  const range = [from, to].every((end) => !end || isDate(end) || isInstant(end)) && instants({ from, to }, days);
+  if (!range || range.from >= range.to) return [errorMessage("Enter valid dates, the first not after the last.")];
+  const { readable, plain } = downloadUrls(stations, wanted, options);
+  const { pandas, R } = snippets(plain, format, !every);
   const outside = stations
     .filter(({ id }) => id)
-    .filter(
-      ({ first, last }) =>
-        first === null || last === null || localDate(last, UTC) < from || (to && localDate(first, UTC) > to),
-    );
+    .filter(({ first, last }) => first === null || last === null || last < range.from || first >= range.to);
+  const isForPeople = FOR_PEOPLE.includes(format);
+  const ofPlain = [
+    note(
+      "The table has the ids of variables, and its times are UTC.",
+      !every && (from || to) && `Its days are those of ${days.label}.`,
+    ),
+    ...(every ? [] : namesakes).map((key) =>
+      errorMessage(`The table also contains ${key}, which shares an id with a chosen station.`),
+    ),
+  ];
   return [
-    downloadLink(`Download ${format}`, address, `mesohub.${format}`),
+    downloadLink(`Download ${format}`, isForPeople ? readable : plain, `mesohub.${format}`),
     h(
       "details",
       {},
       h("summary", {}, "Code for programmers"),
-      Object.entries({ URL: address, pandas, R }).flatMap(([name, text]) => [h("h3", {}, name), codeBlock(text)]),
+      isForPeople && ofPlain,
+      Object.entries({ URL: plain, pandas, R }).flatMap(([name, text]) => [h("h3", {}, name), codeBlock(text)]),
     ),
     findings(
       stations,
@@ -210,24 +240,15 @@ function result({ stations, variables, namesakes }, chosen, options, findings) {
       options,
     ),
     ...outside.map(({ key }) => errorMessage(`The record of ${key} is outside these dates.`)),
-    ...(every
-      ? []
-      : namesakes.map((key) =>
-          errorMessage(`The file also contains ${key}, which shares an id with a chosen station.`),
-        )),
-    note(
-      every
-        ? "One row per station, variable and period, with its coverage and zone: minimum, maximum and mean, or the total of precipitation. Periods without data are listed too."
-        : `One row per report, with a column for each sensor and interval. The days are those of ${zoneOfDays(stations, options.zone).label}; times in the file are UTC.`,
-      isOfDays(every) &&
-        (basis === "summary"
-          ? "A day's mean temperature is halfway between its low and its high. A variable that ends in .min, .max or .mean is that figure of each day. Monthly tables have their own rows, which end in _30d. For a station with one or two readings a day, choose “Each column's own values”."
-          : "Highs and lows of samples can differ from those of reports, which include the extremes that a station records."),
-      !every &&
-        withRain &&
-        "Precipitation reports can overlap, and counters are running totals: choose statistics for totals.",
-      format === "xlsx" && "A table of more than 1,048,575 rows is refused.",
-    ),
+    ...([from, to].some(isInstant)
+      ? [
+          note(
+            `${periodText({ from: range.from, to: range.to - 1 }, days)} (${days.label}). Change a day to get whole days.`,
+          ),
+        ]
+      : []),
+    explanation(options, withRain),
+    ...(isForPeople ? [] : ofPlain),
   ];
 }
 
@@ -263,6 +284,13 @@ export function downloadForm(params, networks) {
     control.value = params.get(control.name) ?? fallback;
     if (control.selectedIndex < 0) control.value = fallback;
   }
+  /** The ends of a link that are instants, which apply until a day is changed. */
+  const hours = new Map();
+  for (const input of [from, to]) {
+    const end = params.get(input.name) ?? "";
+    if (isInstant(end)) hours.set(input, end);
+    input.onchange = () => hours.clear();
+  }
   const basisField = field("Highs and lows", basis);
   const findings = findingsNotice();
   const chips = h("div", { className: "row" });
@@ -270,7 +298,10 @@ export function downloadForm(params, networks) {
   const output = h("div", { id: "download-result", className: "card" });
 
   function render() {
-    const options = Object.fromEntries([network, ...controls].map(({ name, value }) => [name, value]));
+    for (const [input, end] of hours) input.value = dateOf(end, commonZone(selection.stations, zone.value));
+    const options = Object.fromEntries(
+      [network, ...controls].map((control) => [control.name, hours.get(control) ?? control.value]),
+    );
     basisField.hidden = !isOfDays(every.value);
     selection.variables.forEach(({ numeric }, i) => {
       boxes.children[i].hidden = !numeric && every.value !== "";

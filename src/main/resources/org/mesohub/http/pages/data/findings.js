@@ -4,8 +4,10 @@ import { ask } from "../common/ask.js";
 import { selectionParams } from "../common/download-url.js";
 import { whileLate } from "../common/late.js";
 import { noticeText } from "../common/notices.js";
+import { instants, isInstant, zoneOf } from "./period.js";
+import { STATION_ZONES } from "../common/site.js";
 import { isPrecipitation, records } from "../common/statistics.js";
-import { DAY, HOUR, UTC, addDays, iso, startOfDay, stationZone } from "../common/time.js";
+import { DAY, HOUR, iso } from "../common/time.js";
 import { note } from "../common/widgets.js";
 import { count, h } from "../common/words.js";
 
@@ -18,14 +20,15 @@ const LISTED_MAX = 5;
 const instrument = (id) => (isPrecipitation(id) ? "precipitation" : id.replace(/_(min|max)imum$/, ""));
 
 /** @type {(stations: Station[], options: Record<string, string>) => Record<string, string>} */
-function checkParams(stations, { from, to, every, zone, units, qc }) {
-  const starts = (/** @type {string} */ date) =>
-    stations.map((one) => startOfDay(date, every && zone !== "UTC" ? stationZone(one) : UTC));
-  const margin = !stations[0].id && every && zone !== "UTC" ? 14 * HOUR : 0; // a network may span any zones
+function checkParams(stations, { from, to, zone, units, qc }) {
+  const ranges = stations.map((one) => instants({ from, to }, zoneOf(one, zone)));
+  // A network may span any zones.
+  const margin = (/** @type {string} */ end) =>
+    !stations[0].id && zone === STATION_ZONES && !isInstant(end) ? 14 * HOUR : 0;
   return {
     ...selectionParams(stations),
-    from: from && iso(Math.min(...starts(from)) - margin),
-    to: to && iso(Math.max(...starts(addDays(to, 1))) + margin),
+    from: from && iso(Math.min(...ranges.map((range) => range.from)) - margin(from)),
+    to: to && iso(Math.max(...ranges.map((range) => range.to)) + margin(to)),
     units,
     qc,
     partial: "deny",

@@ -17,7 +17,7 @@ export function showData(page, units) {
   const reference = h("div");
   const workbook = h("div");
   const networks = listNetworks();
-  whileLate(workbook, networks.then((ids) => workbookForm(ids, params), errorMessage).then((content) => workbook.replaceChildren(content)));
+  whileLate(workbook, networks.then((ids) => workbookForm(ids, params)).catch(errorMessage).then((content) => workbook.replaceChildren(content)));
   page.replaceChildren(
     h("section", {}, h("h1", {}, "Download data"), h("h2", {}, "Workbook to hand out"), workbook),
     downloadForm(params, networks.catch(() => [])),

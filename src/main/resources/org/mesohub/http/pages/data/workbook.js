@@ -4,7 +4,9 @@ import { url } from "../common/ask.js";
 import { now } from "../common/clock.js";
 import { FieldError, form } from "../common/form.js";
 import { reserved } from "../common/late.js";
-import { searchBox } from "../common/search.js";
+import { commonZone, dateOf, isInstant } from "./period.js";
+import { lookUp, searchBox } from "../common/search.js";
+import { STATION_ZONES } from "../common/site.js";
 import { saveFile } from "../common/snippets.js";
 import { UTC, addDays, localDate } from "../common/time.js";
 import { isEnglish } from "../common/units.js";
@@ -17,13 +19,21 @@ import { h } from "../common/words.js";
 const fileName = (subject, { first, last }) =>
   `${subject.replace(/[^\p{L}\p{N}@_-]+/gu, "-")}-daily-${first}-to-${last}.xlsx`;
 
+/** @type {(params: URLSearchParams) => Promise<string[]>} The first and the last day of a link; empty where it has none. */
+async function linkedDays(params) {
+  const ends = ["from", "to"].map((name) => params.get(name) ?? "");
+  const stations = ends.some(isInstant) ? await Promise.all(params.getAll("station").map((key) => lookUp(key))) : [];
+  return ends.map((end) => dateOf(end, commonZone(stations, STATION_ZONES)));
+}
+
 /**
  * @param {string[]} networks those that the user may read
  * @param {URLSearchParams} params the stations and dates of a link; by default the last whole month
- * @returns {HTMLElement}
+ * @returns {Promise<HTMLElement>}
  */
-export function workbookForm(networks, params) {
+export async function workbookForm(networks, params) {
   if (!networks.length) return emptyState("There are no stations yet.");
+  const [from, to] = await linkedDays(params);
   /** Names by key. */
   const stations = new Map(params.getAll("station").map((key) => [key, key]));
   const chips = h("div", { className: "row" });
@@ -93,8 +103,8 @@ export function workbookForm(networks, params) {
           options: [...networks.map((id) => [id, `All of ${id}`]), ["", "Choose stations…"]],
         },
         picker,
-        { ...day, name: "first", label: "First day", value: params.get("from") ?? `${monthEnd.slice(0, 7)}-01` },
-        { ...day, name: "last", label: "Last day", value: params.get("to") ?? monthEnd },
+        { ...day, name: "first", label: "First day", value: from || `${monthEnd.slice(0, 7)}-01` },
+        { ...day, name: "last", label: "Last day", value: to || monthEnd },
         {
           name: "system",
           label: "Units",
