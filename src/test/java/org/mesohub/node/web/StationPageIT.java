@@ -262,7 +262,7 @@ class StationPageIT {
       save(browser, "logger hangs");
       browser.awaitText("#history", "From 2021-06-04 00:00 on");
 
-      browser.open(url("/#/data?station=uni/PEAK&from=2021-06-04&every=day&qc=keep"));
+      browser.open(url("/#/data?station=uni/PEAK&from=2021-06-04T01:00Z&every=day&qc=keep"));
       browser.awaitText("#download-result", "leave out values that are flagged bad");
       browser.until("document.querySelector('#download-findings').textContent === ''");
       assertThat(browser.complaints()).isEmpty();
