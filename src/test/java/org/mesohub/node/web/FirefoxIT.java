@@ -98,6 +98,7 @@ class FirefoxIT {
     firefox.type(TOKEN);
     firefox.press("dialog", "Continue");
     firefox.awaitText("#user", "Sign out");
+    cli.ok("access publish uni");
   }
 
   @AfterEach
@@ -190,7 +191,7 @@ class FirefoxIT {
       assertThat(files).singleElement().asString().endsWith(".csv");
       return assertThat(files[0])
           .content(UTF_8)
-          .hasLineCount(1 + 48)
+          .hasLineCount(1 + 48 + 1) // the last hour of rain ends at midnight
           .contains("Temperature (°C)")
           .containsPattern("2024-06-02.23:00.*,22(\\.0)?,");
     });

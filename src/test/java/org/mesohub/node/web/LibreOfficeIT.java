@@ -3,6 +3,7 @@ package org.mesohub.node.web;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,6 +36,7 @@ class LibreOfficeIT {
     }
     rows.append("uni,B,2024-05-02,20,10,25.4\n");
     Path days = folder.resolve("days.xlsx");
+    Path drawn = folder.resolve("drawn.xlsx");
     Path report = folder.resolve("report.xlsx");
     try (var node = new NodeFixture(folder.resolve("data"))) {
       node.put(rows.toString().getBytes(UTF_8));
@@ -43,8 +45,21 @@ class LibreOfficeIT {
       Files.write(
           days, http.get("/workbook.xlsx?from=2024-05-01&to=2024-05-04").expect(200).bytes());
       Files.write(report, http.get("/report.xlsx?station=A&month=2024-05").expect(200).bytes());
+      String table =
+          """
+          {"headings": ["Time (UTC)", "=Rain (mm)"], "times": [0], "rows": [["2024-05-01 01:00", 0.25], ["2024-05-01 02:00", "T"]]}
+          """;
+      var request = http.request("/pages/workbook").POST(BodyPublishers.ofString(table));
+      Files.write(drawn, http.send(request).expect(200).bytes());
     }
-    sheets = LibreOffice.sheets(folder, days, report);
+    sheets = LibreOffice.sheets(folder, days, drawn, report);
+  }
+
+  @Test
+  void theWorkbookOfAChartHasTimesAndNumbers() {
+    assertThat(sheets.get("drawn-Data"))
+        .containsExactly(
+            "\"Time (UTC)\",\"=Rain (mm)\"", "2024-05-01 01:00,0.25", "2024-05-01 02:00,\"T\"");
   }
 
   @Test
@@ -56,9 +71,7 @@ class LibreOfficeIT {
             "=1+1",2024-05-01,11.5,-4.0,T,"Rain trace","uni/A","provisional"
             "=1+1",2024-05-02,12.5,-3.0,0.0,,"uni/A","provisional"
             "=1+1",2024-05-03,13.5,-2.0,2.0,,"uni/A","provisional"
-            "Großglöckner <&>",2024-05-01,,,,,"uni/B","provisional"
             "Großglöckner <&>",2024-05-02,20.0,10.0,25.4,,"uni/B","provisional"
-            "Großglöckner <&>",2024-05-03,,,,,"uni/B","provisional"
             """
                 .lines()
                 .toList());

@@ -168,6 +168,8 @@ class WorkbookIT {
             "a cell",
             head + "\"times\": [1], \"rows\": []}",
             "times",
+            "{\"rows\": [], \"headings\": [" + "\"a\",".repeat(2_000) + "\"a\"]}",
+            "more than 2000 columns",
             head + "\"row\": []}",
             "'row'")
         .forEach(

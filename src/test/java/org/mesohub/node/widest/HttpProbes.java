@@ -109,7 +109,7 @@ final class HttpProbes {
   private static final Map<String, Supplier<String>> DRAWN_TABLES =
       Map.of(
           "widest table",
-          () -> drawn(16_384, 8, "1"),
+          () -> drawn(2_000, 64, "1"),
           "longest texts",
           () -> drawn(500, 1, '"' + "x".repeat(32_000) + '"'));
 

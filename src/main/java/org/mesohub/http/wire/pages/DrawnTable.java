@@ -31,6 +31,9 @@ public final class DrawnTable {
   /** The limit of all but the rows, in characters, with {@link #ITEM_CHARS} more for each item. */
   private static final int FRAME_CHARS_MAX = 1 << 20;
 
+  /** The time that a cell takes grows with the width of its sheet. */
+  private static final int COLUMNS_MAX = 2_000;
+
   private static final int ITEM_CHARS = 16;
   private static final int PIECE_CHARS = 256 << 10;
 
@@ -115,6 +118,7 @@ public final class DrawnTable {
       }
     }
     require(!headings.isEmpty(), "it has no headings");
+    require(headings.size() <= COLUMNS_MAX, "it has more than " + COLUMNS_MAX + " columns");
     require(
         times.stream().allMatch(column -> column >= 0 && column < headings.size()),
         "'times' names a column that has no heading");

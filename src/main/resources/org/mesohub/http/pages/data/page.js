@@ -4,6 +4,7 @@ import { ask, fetched, showPartial } from "../common/ask.js";
 import { setClock } from "../common/clock.js";
 import { downloadForm } from "./download.js";
 import { whileLate } from "../common/late.js";
+import { optional } from "../common/read-warnings.js";
 import { errorMessage } from "../common/widgets.js";
 import { h } from "../common/words.js";
 import { workbookForm } from "./workbook.js";
@@ -33,8 +34,8 @@ async function listNetworks() {
 }
 
 async function showReference(page) {
-  try {
-    const api = await ask("openapi.json");
+  const api = await optional("The list of HTTP endpoints", ask("openapi.json"), null);
+  if (api) {
     const left = new Map(Object.entries(api.paths));
     const sections = GROUPS.map(([title, begin]) => {
       const rows = [...left].filter(([path]) => path.startsWith(begin));
@@ -42,8 +43,6 @@ async function showReference(page) {
       return h("section", {}, h("h2", {}, title), h("div", { className: "scroll addresses" }, h("table", {}, h("tbody", {}, ...rows.flatMap(([path, calls]) => Object.entries(calls).map(([method, call]) => row(api, path, method, call)))))));
     });
     page.replaceChildren(h("section", {}, h("p", { className: "fine" }, api.info.description, " OpenAPI description: ", h("a", { href: "openapi.json" }, "openapi.json"), ".")), ...sections);
-  } catch (failure) {
-    page.replaceChildren(h("p", { className: "bad", role: "alert" }, failure.message));
   }
 }
 
