@@ -104,6 +104,7 @@ public interface Commits {
    *
    * @param reverts what it undid, if it is a revert
    * @param revertedBy the revert that currently undoes it; 0 for none
+   * @param isSideEffect whether it only completes another commit
    */
   record Change(
       long commit,
@@ -119,7 +120,30 @@ public interface Commits {
       long deleted,
       List<String> networks,
       String reverts,
-      long revertedBy) {}
+      long revertedBy,
+      Subject subject,
+      boolean isSideEffect) {}
+
+  /**
+   * What a commit has changed, as far as that is known.
+   *
+   * @param stations their ids
+   * @param period bounds of the times of its rows; open where they are unknown
+   * @param isOfWholeDays whether those bounds are only known as UTC days
+   */
+  record Subject(
+      List<String> stations,
+      boolean hasMoreStations,
+      TimeRange period,
+      boolean isOfWholeDays,
+      List<CorrectedSensor> sensors) {}
+
+  /**
+   * A new meaning of a heading or field, in everyday words.
+   *
+   * @param formerMeaning empty if unknown
+   */
+  record CorrectedSensor(String title, String formerMeaning, String meaning) {}
 
   /**
    * What to revert: a commit, a put with or without its commit, or a source. The others are 0 or

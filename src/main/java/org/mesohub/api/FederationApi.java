@@ -384,7 +384,8 @@ public interface FederationApi {
       Seen seen,
       @Nullable Passed push,
       @Nullable Passed pull,
-      @Nullable Overflowing overflow) {
+      @Nullable Overflowing overflow,
+      boolean hasRemovedThisCluster) {
     /** Whether operators see it as current: a quiet stream is no fault. */
     public boolean isInOrder() {
       return current || seen.inOrder();

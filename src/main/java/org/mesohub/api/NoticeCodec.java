@@ -104,6 +104,8 @@ public final class NoticeCodec {
       message.setType(Type.TIME).setTimeUs(time.micros());
     } else if (argument instanceof Argument.Nested nested) {
       message.setType(Type.NOTICE).setNotice(write(nested.notice(), audience));
+    } else if (argument instanceof Argument.Reworded reworded) {
+      message.setType(Type.NOTICE).setNotice(write(reworded.notice(), audience)).setReworded(true);
     }
     return message.setText(argument.text());
   }
@@ -169,7 +171,10 @@ public final class NoticeCodec {
               message.getDifference(),
               text);
       case TIME -> new Argument.Time(message.getTimeUs(), text);
-      case NOTICE -> new Argument.Nested(read(message.getNotice()));
+      case NOTICE ->
+          message.getReworded()
+              ? new Argument.Reworded(text, read(message.getNotice()))
+              : new Argument.Nested(read(message.getNotice()));
       case LIST ->
           new Argument.Many(message.getItemsList().stream().map(NoticeCodec::read).toList());
     };

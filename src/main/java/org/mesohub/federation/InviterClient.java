@@ -12,6 +12,7 @@ import org.mesohub.federation.FederationSettings.Peer;
 import org.mesohub.federation.peer.PeerClient;
 import org.mesohub.federation.peer.PeerFailure;
 import org.mesohub.federation.peer.SingleResponseCalls;
+import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.proto.internal.v1.JoinProgress;
 import org.mesohub.proto.internal.v1.JoinStep;
 import org.mesohub.proto.internal.v1.PartnerLink;
@@ -57,8 +58,12 @@ public record InviterClient(Vertx vertx, Invitation invitation, PartnerLink link
     } catch (PeerFailure e) {
       String text = "cannot join " + cluster + ": " + e.withoutDenial();
       throw e.state() == PeerOutcome.State.REFUSED || e.isDenied()
-          ? ApiException.invalid(text)
-          : ApiException.unavailable(text + "; the command can be repeated" + advice);
+          ? ApiException.of(
+              ApiException.Reason.INVALID, text, ChangeCode.INVITATION_REFUSED.of(cluster))
+          : ApiException.of(
+              ApiException.Reason.UNAVAILABLE,
+              text + "; the command can be repeated" + advice,
+              ChangeCode.INVITER_UNREACHABLE.of(cluster, link.getAddressesList()));
     } finally {
       client.close();
     }

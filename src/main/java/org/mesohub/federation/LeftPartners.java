@@ -20,7 +20,7 @@ final class LeftPartners {
     for (PeerTracker peer : down) {
       PartnerSetting partner = partners.get(peer.cluster());
       if (partner != null && partner.getHasLeft()) {
-        peer.onAnnouncement(List.of());
+        peer.onRemoval();
         warnings.add(
             "%1$s has removed this cluster as a partner: run mesohub peer remove %1$s"
                 .formatted(peer.cluster()));

@@ -20,11 +20,15 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.Indoor;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Sensitivity;
-import org.mesohub.observation.UnitSymbols;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.Wording;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.InvalidValueException;
+import org.mesohub.observation.notice.Notice;
 
 /** Columns as people read and type them. */
 public final class ColumnText {
@@ -64,6 +68,14 @@ public final class ColumnText {
     return ColumnNames.describe(column);
   }
 
+  /** As {@link Wording#title}, and with words for the other variables among the choices. */
+  public static String variableTitle(String id) {
+    String title = Wording.title(id);
+    return title.equals(id) && choice(id).isPresent()
+        ? Character.toUpperCase(id.charAt(0)) + id.substring(1).replace('_', ' ')
+        : title;
+  }
+
   /** Such as "Wind speed, mph, at 2 m". */
   public static String everyday(@Nullable Column column) {
     if (column == null) {
@@ -71,17 +83,12 @@ public final class ColumnText {
     }
     String id = unmarked(column).variable();
     List<String> parts = new ArrayList<>();
-    parts.add(
-        choice(id).isEmpty()
-            ? "own column " + id
-            : VariableDictionary.everydayLabels()
-                .getOrDefault(
-                    id, Character.toUpperCase(id.charAt(0)) + id.substring(1).replace('_', ' ')));
+    parts.add(variableTitle(id).equals(id) ? "own column " + id : variableTitle(id));
     if (!column.unit().isEmpty()) {
       parts.add(
           column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT)
               ? "unit unknown"
-              : UnitSymbols.of(column.unit()));
+              : Wording.symbol(column.unit()));
     }
     if (!column.level().isEmpty()) {
       parts.add(
@@ -105,6 +112,16 @@ public final class ColumnText {
   public static String everyday(SensorRecord sensor) {
     return everyday(sensor.column())
         + (sensor.isScaled() ? ", times " + sensor.scale().toPlainString() : "");
+  }
+
+  /** The name of a sensor for people. One without a heading is named by the label of a column. */
+  public static String title(String heading) {
+    return VariableDictionary.byLabel(heading)
+        .filter(column -> heading.startsWith(column.variable() + "["))
+        .map(column ->
+            variableTitle(column.variable())
+                + Wording.caption(column).substring(Wording.label(column.variable()).length()))
+        .orElse(heading);
   }
 
   private static String span(int seconds) {
@@ -273,8 +290,9 @@ public final class ColumnText {
     Column column =
         MappedVariables.column(label)
             .orElseThrow(() ->
-                new IllegalArgumentException(
-                    "'%s' is no column; write %s".formatted(typed, EXPECTED)));
+                new InvalidValueException(
+                    ChangeCode.NOT_A_COLUMN.of(
+                        new Argument.Reworded("'" + typed + "'", Notice.note("that")), EXPECTED)));
     Variable known = choice(column.variable()).orElse(null);
     if (known == null || known.unit().isEmpty()) {
       return column.withUnit(UnitNames.code(column.unit()).orElse(column.unit()));
@@ -301,5 +319,10 @@ public final class ColumnText {
             MappedVariables.column(id)
                 .filter(one -> one.intervalSeconds() == 0)
                 .flatMap(one -> choice(one.variable())));
+  }
+
+  /** A heading or field in a notice. */
+  public static Argument sensor(String heading) {
+    return new Argument.Reworded(heading, Notice.note(title(heading)));
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.station.Approval;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Disclosure;
@@ -56,7 +57,10 @@ public final class TypedNotes {
 
   private static Change.Note approval(StationEdit edit) {
     if (!edit.hasToUs() || edit.getToUs() >= TimeRange.TIME_END_MICROS) {
-      throw ApiException.invalid("edits: the approval has no end; set to_us");
+      throw ApiException.of(
+          ApiException.Reason.INVALID,
+          "edits: " + ChangeCode.APPROVAL_WITHOUT_END.of().text(),
+          ChangeCode.APPROVAL_WITHOUT_END.of());
     }
     String zone = edit.getApproval().getZone();
     if (zone.isEmpty()) {

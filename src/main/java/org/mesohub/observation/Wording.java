@@ -3,6 +3,8 @@ package org.mesohub.observation;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Variables and values in everyday words and units, for text that people read. */
 public final class Wording {
@@ -39,6 +41,9 @@ public final class Wording {
   private static final Map<String, Integer> DECIMALS =
       Map.of("%", 0, "deg", 0, "W/m2", 0, "V", 2, "[in_i]", 2, "[in_i'Hg]", 2, "kPa", 2);
 
+  /** The further sensors of a console, such as {@code channel1_temperature}. */
+  private static final Pattern NUMBERED = Pattern.compile("(channel|probe)([0-9]+)_([a-z_]+)");
+
   private Wording() {}
 
   /** A variable by itself: {@code Solar radiation}. A file's own column keeps its spelling. */
@@ -47,6 +52,14 @@ public final class Wording {
     String unmarked = Sensitivity.unmarked(variable);
     if (!unmarked.equals(variable) && labels.containsKey(unmarked)) {
       return "Private " + label(unmarked);
+    }
+    Matcher numbered = NUMBERED.matcher(variable);
+    if (numbered.matches()) {
+      return "%s %s %s"
+          .formatted(
+              numbered.group(1).equals("probe") ? "Probe" : "Channel",
+              numbered.group(2),
+              numbered.group(3).replace('_', ' '));
     }
     String flagged = labels.get(PlainNames.flagged(variable));
     return flagged == null ? labels.getOrDefault(variable, variable) : flagged + " flags";

@@ -34,6 +34,10 @@ import org.mesohub.storage.scan.InvalidQueryException;
 /** Reads and renders the sections {@code alerts} and {@code mail}. */
 final class AlertReader {
   static final String ADDRESS_FORM = "[A-Za-z0-9._%+'=-]{1,64}@[A-Za-z0-9.-]{1,253}";
+  private static final ValueSyntax<String> NAME =
+      matching(
+          "1 to 64 characters on one line, without a space at either end",
+          "(?! )[ [^\\p{C}\\p{Z}]]{1,64}(?<! )");
   private static final ValueSyntax<String> ADDRESS =
       matching("a mail address such as ops@example.org", ADDRESS_FORM);
   private static final ValueSyntax<String> HOST =
@@ -94,7 +98,7 @@ final class AlertReader {
   }
 
   private static Rule rule(Section item, boolean sends) {
-    String name = required(item, "name", ValueSyntax.ID);
+    String name = required(item, "name", NAME);
     String when =
         required(
                 item,

@@ -353,7 +353,7 @@ public final class DigestSubscription {
     if (tracker.peer().joint() != null
         && PeerClient.failure(failure).isRemoval()
         && ++removals >= REMOVALS_MIN) {
-      tracker.onAnnouncement(List.of());
+      tracker.onRemoval();
     }
     long pause = backoffMs.nextWithJitter();
     if (PeerClient.failure(failure).state() != State.REFUSED) {

@@ -103,6 +103,7 @@ public final class PeerTracker {
   private volatile Supplier<Set<String>> currentFormer = Set::of;
   private volatile String endpoint = "";
   private volatile String lastError = "not connected yet";
+  private volatile boolean hasRemovedThisCluster;
   private final WarningThrottle warnings = new WarningThrottle();
   private final long createdNanos = System.nanoTime();
   private volatile long lastContactNanos = createdNanos;
@@ -362,6 +363,7 @@ public final class PeerTracker {
     lastContactNanos = nowNanos;
     contacted = true;
     lastError = "";
+    hasRemovedThisCluster = false;
     unresponsive = false;
     firstContact.complete(true);
   }
@@ -587,6 +589,12 @@ public final class PeerTracker {
     return lastError;
   }
 
+  /** Drops what a partner has last granted, because it has ended the partnership. */
+  public void onRemoval() {
+    hasRemovedThisCluster = true;
+    onAnnouncement(List.of());
+  }
+
   /** Records a connection error; returns whether to log it. Endpoints may fail differently. */
   public synchronized boolean recordError(String failure) {
     String text =
@@ -716,7 +724,8 @@ public final class PeerTracker {
         seen(current, nowNanos),
         push.get(),
         pull.get(),
-        overflowed.get());
+        overflowed.get(),
+        hasRemovedThisCluster);
   }
 
   private Seen seen(PeerView current, long nowNanos) {

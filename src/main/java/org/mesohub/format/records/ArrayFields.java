@@ -18,6 +18,7 @@ import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.format.text.FieldText;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Makes fields of the values in a message's arrays that name themselves, or whose path a mapping
@@ -88,9 +89,7 @@ final class ArrayFields {
       }
     }
     if (!unread.isEmpty()) {
-      sink.warn(
-          "numbers in an array are not read, such as %s; name them so in a mapping or with 'mesohub sensors set --network NETWORK'"
-              .formatted(FieldText.quote(unread)));
+      sink.warn(PutCode.ARRAY_NOT_READ.of(FieldText.quote(unread)));
     } else if (row.values.size() > fieldsBefore) {
       row.values.remove(array);
     }

@@ -425,6 +425,7 @@ public final class FederationService {
             .setEndpoint(peer.endpoint())
             .setCurrent(peer.isInOrder())
             .setTrouble(peer.trouble())
+            .setHasRemovedThisCluster(peer.hasRemovedThisCluster())
             .setDial(peer.dial())
             .setAdded(peer.added())
             .setLinks(peer.links())

@@ -31,6 +31,7 @@ import org.mesohub.proto.v1.AlertDestination;
 import org.mesohub.proto.v1.AlertReplay;
 import org.mesohub.proto.v1.AlertRule;
 import org.mesohub.proto.v1.AlertSummary;
+import org.mesohub.proto.v1.AlertTestResult;
 import org.mesohub.proto.v1.ListAlertsRequest;
 import org.mesohub.proto.v1.ListAlertsResponse;
 import org.mesohub.proto.v1.RemoveAlertRequest;
@@ -153,10 +154,7 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
             .setFailure(failure);
         if (!failure.isEmpty()) {
           addProblem(
-              response,
-              state,
-              Notice.warning(
-                  "delivery to %s failed and is retried: %s".formatted(destination, failure)));
+              response, state, ChangeCode.ALERT_NOT_DELIVERED.of(destination, worded(failure)));
         }
       }
       for (Notice problem : state.problems()) {
@@ -244,14 +242,25 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
   private static TestAlertsResponse tested(Principal by, List<Alerts.TestResult> results) {
     var response = TestAlertsResponse.newBuilder();
     for (Alerts.TestResult one : results) {
-      response
-          .addResultsBuilder()
+      AlertTestResult.Builder result = response.addResultsBuilder();
+      String failure = shownFailure(by, one.failure());
+      if (!failure.isEmpty()) {
+        result.setNotice(NoticeCodec.write(worded(failure), Audience.COMMAND));
+      }
+      result
           .setAlert(one.alert())
           .setDestination(
               by.scope().isAll() ? one.destination() : one.destination().split(" ", 2)[0])
-          .setFailure(shownFailure(by, one.failure()));
+          .setFailure(failure);
     }
     return response.build();
+  }
+
+  /** The failures of destinations are kept as texts, of which only one is meant for operators. */
+  private static Notice worded(String failure) {
+    return failure.equals(AlertSettings.NO_MAIL_SERVER)
+        ? ChangeCode.MAIL_NOT_SET_UP.of().forCommands(failure)
+        : Notice.warning(failure);
   }
 
   private static String shownFailure(Principal to, String failure) {

@@ -36,6 +36,7 @@ import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Noticed;
 import org.mesohub.observation.notice.ReadCode;
 import org.mesohub.observation.rules.EditCheck;
 import org.mesohub.observation.station.Change;
@@ -217,7 +218,10 @@ public record StationApi(NodeApi node) {
     try {
       edit = EditCodec.read(TypedNotes.withNote(message)).stamped(Stamp.NONE, 0);
     } catch (IllegalArgumentException e) {
-      throw invalid("edits: " + e.getMessage());
+      throw ApiException.of(
+          ApiException.Reason.INVALID,
+          "edits: " + e.getMessage(),
+          ChangeCode.INVALID_VALUE.of(Noticed.orPlain(e)));
     }
     if (edit.change() instanceof Change.Rule rule) {
       requireDaysZone(rule);

@@ -5,6 +5,7 @@ import static org.mesohub.api.ApiException.invalid;
 import java.util.TreeSet;
 import org.mesohub.api.Commits;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.v1.CommitInfo;
 import org.mesohub.proto.v1.CommitsRequest;
 import org.mesohub.proto.v1.CommitsResponse;
 import org.mesohub.proto.v1.RevertRequest;
@@ -46,8 +47,8 @@ public final class CommitCodec {
             .setExpiredUpTo(page.expiredUpTo())
             .setRecordedFrom(page.recordedFrom());
     for (Commits.Change change : page.changes()) {
-      response
-          .addCommitsBuilder()
+      describe(response.addCommitsBuilder(), change.subject())
+          .setSideEffect(change.isSideEffect())
           .setCommit(change.commit())
           .setTimeUs(change.timeMicros())
           .setKind(change.kind())
@@ -64,6 +65,26 @@ public final class CommitCodec {
           .addAllNetworks(change.networks());
     }
     return response.build();
+  }
+
+  private static CommitInfo.Builder describe(CommitInfo.Builder info, Commits.Subject subject) {
+    TimeRange period = subject.period();
+    if (period.fromMicros() > TimeRange.TIME_MIN_MICROS) {
+      info.setFromUs(period.fromMicros());
+    }
+    if (period.toMicros() < TimeRange.TIME_END_MICROS) {
+      info.setToUs(period.toMicros());
+    }
+    subject
+        .sensors()
+        .forEach(one ->
+            info.addSensorsBuilder()
+                .setTitle(one.title())
+                .setFormerMeaning(one.formerMeaning())
+                .setMeaning(one.meaning()));
+    return info.addAllStations(subject.stations())
+        .setHasMoreStations(subject.hasMoreStations())
+        .setWholeDays(subject.isOfWholeDays() && info.hasFromUs());
   }
 
   public static Commits.Revert revert(RevertRequest request, String principal, boolean curates) {

@@ -92,6 +92,7 @@ import org.mesohub.observation.Meanings;
 import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.notice.PutCode;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.proto.internal.v1.TableReading;
 import org.mesohub.query.local.IdleThreads;
@@ -594,7 +595,9 @@ public final class Ingest implements AutoCloseable {
         if (!stations.isEmpty()) {
           rows.close();
           return CompletableFuture.failedFuture(
-              ReplacingPut.refusal("does not apply to station lists; put the list without it"));
+              ReplacingPut.refusal(
+                  "does not apply to station lists; put the list without it",
+                  PutCode.REPLACEMENT_OF_LIST.of()));
         }
         return replacing.put(info, rows, begun);
       }

@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.input.ingest.commit.PutInfo;
+import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.notice.Notice;
-import org.mesohub.observation.notice.Severity;
 import org.mesohub.query.local.NetworkSpellings;
 import org.mesohub.storage.catalog.CatalogueState;
 
@@ -54,7 +54,7 @@ final class SpellingCheck {
     }
     CompletableFuture<PutOutcome> outcome = CompletableFuture.completedFuture(null);
     try {
-      outcome = commit.apply(with(info, Severity.WARNING, warnings(networks, others)));
+      outcome = commit.apply(with(info, warnings(networks, others)));
       return outcome;
     } finally {
       outcome.whenComplete((done, failure) -> removePending(info.putId()));
@@ -75,23 +75,18 @@ final class SpellingCheck {
     }
   }
 
-  private List<String> warnings(Set<String> networks, Set<String> uncommitted) {
+  private List<Notice> warnings(Set<String> networks, Set<String> uncommitted) {
     NetworkSpellings rows = NetworkSpellings.ofRows(catalogue.get());
     stored = rows;
     var concurrent = new NetworkSpellings(uncommitted);
-    var warnings = new ArrayList<String>();
+    var warnings = new ArrayList<Notice>();
     for (String network : networks.stream().filter(n -> !rows.contains(n)).sorted().toList()) {
       (rows.of(network).isEmpty() ? concurrent : rows)
           .of(network).stream()
               .filter(other -> !other.equals(network))
               .findFirst()
-              .ifPresent(other ->
-                  warnings.add(
-                      ("network '%1$s' differs from '%2$s' only by case: station lists describe"
-                              + " both, but their rows are selected separately; to keep them"
-                              + " together, delete these rows, add the alias %1$s: %2$s to"
-                              + " networks.aliases, and put them again")
-                          .formatted(network, other)));
+              .ifPresent(
+                  other -> warnings.add(ChangeCode.NETWORK_DIFFERS_BY_CASE.of(network, other)));
     }
     return warnings;
   }
@@ -99,19 +94,19 @@ final class SpellingCheck {
   /** Adds a note for each network of a station list whose rows have another spelling. */
   PutInfo noteList(PutInfo info, Collection<String> networks) {
     NetworkSpellings rows = NetworkSpellings.ofRows(catalogue.get());
-    List<String> notes =
+    List<Notice> notes =
         networks.stream()
             .distinct()
             .filter(network -> !rows.contains(network) && !rows.of(network).isEmpty())
             .map(network ->
                 "network '%s' matches the rows of '%s'; select them by that spelling"
                     .formatted(network, rows.of(network).get(0)))
+            .map(Notice::note)
             .toList();
-    return with(info, Severity.NOTE, notes);
+    return with(info, notes);
   }
 
-  private static PutInfo with(PutInfo info, Severity severity, List<String> texts) {
-    return info.with(
-        texts.stream().limit(MESSAGES_MAX).map(text -> Notice.plain(severity, text)).toList());
+  private static PutInfo with(PutInfo info, List<Notice> notices) {
+    return info.with(notices.stream().limit(MESSAGES_MAX).toList());
   }
 }

@@ -19,11 +19,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.RangeCodec;
 import org.mesohub.api.config.AlertSettings;
 import org.mesohub.api.settings.StoredDeliveries;
 import org.mesohub.node.service.SettingsCalls;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.internal.v1.DeliverySetting;
 import org.mesohub.proto.v1.Delivery;
@@ -209,9 +211,10 @@ public final class Deliveries implements AutoCloseable {
   private void requireKnown(String name) {
     Set<String> names = StoredDeliveries.all(parts.catalogue().confirmed().registers()).keySet();
     if (!names.contains(name)) {
-      throw new ApiException(
+      throw ApiException.of(
           ApiException.Reason.NOT_FOUND,
-          "no delivery '%s'; the deliveries are %s".formatted(name, names));
+          "no delivery '%s'; the deliveries are %s".formatted(name, names),
+          ChangeCode.UNKNOWN_DELIVERY.of(name));
     }
   }
 
@@ -228,7 +231,10 @@ public final class Deliveries implements AutoCloseable {
     follow();
     DeliveryRun run = runs.get(name);
     if (run == null) {
-      throw ApiException.invalid("delivery " + name + ": " + StoredDeliveries.PAUSE);
+      throw ApiException.of(
+          ApiException.Reason.INVALID,
+          "delivery " + name + ": " + StoredDeliveries.PAUSE,
+          ChangeCode.DELIVERY_IS_PAUSED.of(name));
     }
     return run.test();
   }
@@ -255,7 +261,8 @@ public final class Deliveries implements AutoCloseable {
               .setLastSuccessUs(setting.getLastSuccessUs())
               .setBacklog(backlog.count())
               .setBacklogIsLarger(backlog.isLarger())
-              .addAllWarnings(backlog.warnings())
+              .addAllWarnings(Notice.texts(backlog.warnings()))
+              .addAllTypedNotices(NoticeCodec.write(backlog.warnings()))
               .setFailure(cause.getFailure())
               .setFailingSinceUs(cause.getFailingSinceUs());
         });

@@ -58,7 +58,7 @@ final class DeliveryRun implements AutoCloseable {
    *
    * @param warnings name the stations that are not sent
    */
-  record Backlog(long count, boolean isLarger, List<String> warnings) {}
+  record Backlog(long count, boolean isLarger, List<Notice> warnings) {}
 
   /** A position, and the stored setting that it continues. */
   private record Progress(DeliverySetting stored, Position position) {}
@@ -278,7 +278,7 @@ final class DeliveryRun implements AutoCloseable {
       }
       var warnings = new ArrayList<Notice>();
       feed.check(reader, warnings::add);
-      return new Backlog(count, isCut, Notice.texts(warnings));
+      return new Backlog(count, isCut, warnings);
     } catch (RuntimeException unreadable) {
       return new Backlog(count, true, List.of());
     }

@@ -28,6 +28,7 @@ import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
@@ -94,9 +95,7 @@ final class OutsideReader implements AutoCloseable {
     for (String network : named) {
       requirePassable(parts.federation(), network);
       if (QualifiedName.isQualified(network) && !stored.contains(network)) {
-        throw ApiException.invalid(
-            "this cluster has no copy of the network %s to deliver from; run 'mesohub peer copy' first"
-                .formatted(network));
+        throw ApiException.invalid(ChangeCode.NO_COPY_TO_DELIVER.of(network));
       }
     }
     return named;
@@ -112,9 +111,7 @@ final class OutsideReader implements AutoCloseable {
                 .allMatch(joint -> joint.grants().contains(Grant.FORWARD));
     if (!granted) {
       throw new ApiException(
-          ApiException.Reason.FORBIDDEN,
-          "the network %s has rows of another cluster, which does not allow passing them on; ask for 'mesohub peer share --allow forward'"
-              .formatted(network));
+          ApiException.Reason.FORBIDDEN, ChangeCode.DELIVERY_NOT_GRANTED.of(network));
     }
     if (rules.policy().denied(List.of(Ticket.ANONYMOUS)).contains(network)) {
       throw new ApiException(

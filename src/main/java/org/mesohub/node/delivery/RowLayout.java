@@ -29,6 +29,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeExpression;
+import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.proto.v1.Delivery;
@@ -120,11 +121,7 @@ record RowLayout(
     writer.notes().forEach(note -> warnings.accept(Notice.warning(note)));
     if (own != null && !batches.isEmpty()) {
       own.emptyIn(shaped)
-          .forEach(empty ->
-              warnings.accept(
-                  Notice.warning(
-                      "the column %s has no value in the latest rows; check its variable, and that 'mesohub access show' does not withhold it"
-                          .formatted(empty))));
+          .forEach(empty -> warnings.accept(ChangeCode.DELIVERED_COLUMN_EMPTY.of(empty)));
     }
     int rows = batches.stream().mapToInt(ObservationBatch::rows).sum();
     byte[] content =
@@ -180,9 +177,7 @@ record RowLayout(
       ids.put(key, new StationKey(key.network(), id));
       StationKey other = holders.put(new StationKey(hasNetwork ? key.network() : "", id), key);
       if (other != null) {
-        throw ApiException.invalid(
-            "the stations %s and %s would both be sent as %s; give them distinct identifiers for --station-ids"
-                .formatted(other, key, id));
+        throw ApiException.invalid(ChangeCode.DELIVERED_IDS_EQUAL.of(other, key, id));
       }
     }
     if (!lacking.isEmpty()) {
@@ -190,10 +185,7 @@ record RowLayout(
           lacking.stream().limit(NAMED_MAX).map(String::valueOf).collect(Collectors.joining(", "));
       String more =
           lacking.size() > NAMED_MAX ? " and " + (lacking.size() - NAMED_MAX) + " more" : "";
-      warnings.accept(
-          Notice.warning(
-              "stations without an identifier %s are not sent: %s%s; set it with 'mesohub station set --id %1$s=ID'"
-                  .formatted(scheme, named, more)));
+      warnings.accept(ChangeCode.STATIONS_NOT_DELIVERED.of(scheme, named, more));
     }
     return ids;
   }

@@ -14,7 +14,6 @@ import com.jcraft.jsch.UserInfo;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -24,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.config.AlertSettings;
 import org.mesohub.proto.v1.DeliveryDestination;
+import org.mesohub.query.alerts.Transport;
 import org.mesohub.query.alerts.Transport.Result;
 import org.mesohub.support.hash.Sha256;
 
@@ -107,8 +107,7 @@ record SftpRecipient(URI url, String hostKey, String privateKey) implements Reci
               LOGIN_PAUSE_S)
           : Result.of(
               switch (e.getCause()) {
-                case UnknownHostException _ -> "the host name is unknown";
-                case IOException cause -> "no connection: " + cause.getMessage();
+                case IOException cause -> Transport.noConnection(cause);
                 case null, default -> text;
               });
     } catch (SftpException e) {

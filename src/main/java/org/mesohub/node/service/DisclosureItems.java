@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.Sensitivity;
+import org.mesohub.observation.Wording;
+import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.rules.Target;
 import org.mesohub.observation.station.Disclosure;
 import org.mesohub.storage.scan.VariableNames;
@@ -83,9 +85,11 @@ record DisclosureItems(NetworkContents contents, Function<String, List<String>> 
 
   private static void requireChoice(String id, Sensitivity kind, boolean shows) {
     if (shows && kind == Sensitivity.PRIVATE) {
-      throw invalid(
+      throw ApiException.of(
+          ApiException.Reason.INVALID,
           id
-              + " is marked as private: give its heading another meaning with mesohub sensors set --apply");
+              + " is marked as private: give its heading another meaning with mesohub sensors set --apply",
+          ChangeCode.SENSOR_IS_PRIVATE.of(Wording.title(id)));
     }
     if (!shows && POSITION.contains(id)) {
       throw invalid(
@@ -123,8 +127,10 @@ record DisclosureItems(NetworkContents contents, Function<String, List<String>> 
   }
 
   private ApiException unknown(String kind, String name) {
-    return invalid(
+    return ApiException.of(
+        ApiException.Reason.INVALID,
         "network %1$s has no %2$s '%3$s', so nothing was changed: see mesohub access show %1$s"
-            .formatted(contents.network(), kind, name));
+            .formatted(contents.network(), kind, name),
+        ChangeCode.UNKNOWN_DISCLOSED_ITEM.of(contents.network(), Wording.title(name)));
   }
 }

@@ -130,9 +130,7 @@ public record Joiner(
       if (e.reason() == ApiException.Reason.INVALID
           && link.getAddressesCount() == 0
           && link.getFingerprint().equals(inviter.link().getFingerprint())) {
-        throw ApiException.invalid(
-            "%s is already a partner, because it has joined this cluster, and its invitation is no longer valid: see mesohub peer status"
-                .formatted(known.getCluster()));
+        throw ApiException.invalid(ChangeCode.ALREADY_A_PARTNER.of(known.getCluster()));
       }
       throw e;
     }

@@ -16,6 +16,7 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Reach;
 import org.mesohub.api.routing.Scope;
+import org.mesohub.format.ColumnText;
 import org.mesohub.observation.Sensitivity;
 import org.mesohub.observation.Wording;
 import org.mesohub.observation.station.Disclosure;
@@ -96,6 +97,15 @@ public record NetworkContents(
     addLine(
         lines, "attributes", attributes.stream().filter(name -> !disclosure.showsAttribute(name)));
     return lines;
+  }
+
+  /** The first of the variables and attributes that are withheld, as people call them. */
+  List<String> withheldTitles(Disclosure disclosure) {
+    return Stream.concat(
+            variables.stream().filter(id -> !disclosure.shows(id)).map(ColumnText::variableTitle),
+            attributes.stream().filter(name -> !disclosure.showsAttribute(name)))
+        .limit(NAMES_MAX)
+        .toList();
   }
 
   private static void addLine(List<String> lines, String label, Stream<String> items) {

@@ -306,10 +306,11 @@ public final class PeerRegistry implements SharedPeers {
         set(overflow, ByteString.EMPTY);
         return "discarded the record of overflow puts to " + name;
       }
-      throw new ApiException(
+      throw ApiException.of(
           Reason.NOT_FOUND,
           "no peer %s was added; added peers: %s"
-              .formatted(name, peers().stream().map(NodeConfig.Peer::cluster).toList()));
+              .formatted(name, peers().stream().map(NodeConfig.Peer::cluster).toList()),
+          ChangeCode.UNKNOWN_PARTNER.of(name));
     }
     set(PREFIX + name, ByteString.EMPTY);
     LOG.info("peer {} was removed", name);

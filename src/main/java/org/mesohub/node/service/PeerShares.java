@@ -67,14 +67,18 @@ public record PeerShares(
     for (NetworkShare share : requested) {
       String network = resolve(share.getNetwork(), share.getJoint() ? Set.of() : known);
       if (share.getPrivateParts() && !share.getCopy()) {
-        throw invalid(
+        throw ApiException.of(
+            ApiException.Reason.INVALID,
             "the grant private applies to a copy of %s: use --allow copy,private"
-                .formatted(network));
+                .formatted(network),
+            ChangeCode.PRIVATE_PARTS_NEED_COPY.of(network));
       }
       if (forbidden.contains(network)) {
-        throw invalid(
+        throw ApiException.of(
+            ApiException.Reason.INVALID,
             "a policy withholds %s from %s, and takes precedence: change federation.policies, here or where its rows came from"
-                .formatted(network, peer));
+                .formatted(network, peer),
+            ChangeCode.SHARE_FORBIDDEN_BY_POLICY.of(network, peer));
       }
       if (!QualifiedName.owner(network).isEmpty()
           && (now.isForeign(network) || !known.contains(network))) {
@@ -154,22 +158,25 @@ public record PeerShares(
       if (stored.contains(network) && !now.isForeign(network)) {
         Disclosure chosen = now.chosen().of(network);
         NetworkContents contents = NetworkContents.of(local, network);
-        List<String> withheld =
-            contents.withheld(chosen.withIndoor(chosen.indoor() || share.getIndoor()));
+        Disclosure given = chosen.withIndoor(chosen.indoor() || share.getIndoor());
+        List<String> withheld = contents.withheld(given);
         if (!withheld.isEmpty()) {
-          lines.addAll(
-              Notice.notes(
-                  "withheld of %s:\n  %s\n%s"
-                      .formatted(network, String.join("\n  ", withheld), contents.remedy())));
+          lines.add(
+              ChangeCode.ITEMS_WITHHELD
+                  .of(network, contents.withheldTitles(given))
+                  .forCommands(
+                      "withheld of %s:\n  %s\n%s"
+                          .formatted(network, String.join("\n  ", withheld), contents.remedy())));
         }
       }
     }
     PartnerSetting partner = settings.all(Partner.KIND).get(peer);
     if (partner != null && partner.getPausedSharesCount() > 0) {
+      String paused = Partner.describe(partner.getPausedSharesList());
       lines.add(
-          Notice.note(
-              "paused until 'mesohub access resume': "
-                  + Partner.describe(partner.getPausedSharesList())));
+          ChangeCode.SHARES_PAUSED
+              .of(paused)
+              .forCommands("paused until 'mesohub access resume': " + paused));
     }
     return lines;
   }
@@ -239,19 +246,20 @@ public record PeerShares(
   private List<Notice> share(ShareRequest request) {
     List<NetworkShare> added = validated(request.getCluster(), request.getSharesList());
     Set<String> copyable = federation.shares().granted(request.getCluster(), Grant.COPY);
-    var ended = new TreeSet<String>();
+    var ended = new TreeMap<String, Notice>();
     List<Notice> described =
         change(
             request.getCluster(),
             null,
             (shares, paused) -> {
               for (NetworkShare one : added) {
-                endedGrants(shares.get(one.getNetwork()), one).ifPresent(ended::add);
+                endedGrants(shares.get(one.getNetwork()), one)
+                    .ifPresent(notice -> ended.put(one.getNetwork(), notice));
                 shares.merge(one.getNetwork(), one, PeerShares::regranted);
                 paused.remove(one.getNetwork());
               }
             });
-    described = followedBy(described, String.join("\n", ended));
+    described = Stream.concat(described.stream(), ended.values().stream()).toList();
     return added.stream().anyMatch(one -> !one.getCopy() && copyable.contains(one.getNetwork()))
         ? followedBy(
             described,
@@ -260,7 +268,7 @@ public record PeerShares(
   }
 
   /** A line that names the grants which a new share of a network lacks; empty if it has all. */
-  private static Optional<String> endedGrants(@Nullable NetworkShare before, NetworkShare after) {
+  private static Optional<Notice> endedGrants(@Nullable NetworkShare before, NetworkShare after) {
     if (before == null) {
       return Optional.empty();
     }
@@ -271,8 +279,11 @@ public record PeerShares(
     return ended.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "ended for %s: %s; --allow replaces all grants, so name every one that is to stay"
-                .formatted(after.getNetwork(), names));
+            ChangeCode.GRANTS_ENDED
+                .of(after.getNetwork())
+                .forCommands(
+                    "ended for %s: %s; --allow replaces all grants, so name every one that is to stay"
+                        .formatted(after.getNetwork(), names)));
   }
 
   /** A network stays joint when its other grants are replaced. */
@@ -360,9 +371,11 @@ public record PeerShares(
   private ApiException noPartner(String name) {
     NodeConfig.Peer peer = registry.find(name).orElse(null);
     if (peer == null && !isReader(name)) {
-      return invalid(
+      return ApiException.of(
+          ApiException.Reason.INVALID,
           "there is no peer %1$s: see mesohub peer status, or run mesohub peer invite %1$s or mesohub peer separate %1$s --in-advance"
-              .formatted(name));
+              .formatted(name),
+          ChangeCode.UNKNOWN_PARTNER.of(name));
     }
     String text =
         peer != null && peer.dial() == NodeConfig.Peer.Dial.CONTRACT

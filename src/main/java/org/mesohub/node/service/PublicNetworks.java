@@ -2,12 +2,14 @@ package org.mesohub.node.service;
 
 import static org.mesohub.api.ApiException.invalid;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.routing.Ticket;
 import org.mesohub.api.settings.Settings;
 import org.mesohub.api.settings.StoredAccess;
 import org.mesohub.grpc.Principal;
+import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.station.Disclosure;
 import org.mesohub.proto.internal.v1.NameSetting;
@@ -46,11 +48,16 @@ public record PublicNetworks(DisclosureChoices choices) {
     }
     String change =
         isConfigured ? "network " + network + " is public by security.anonymous" : publish(network);
-    return Notice.notes(change + choices.awaitMembers().get() + "\n" + planned.getText());
+    var lines = new ArrayList<>(Notice.notes(change + choices.awaitMembers().get()));
+    lines.add(ChangeCode.NETWORK_IS_PUBLIC.of().forCommands(planned.getText()));
+    return lines;
   }
 
   private static ApiException needsNoToken() {
-    return invalid("reading needs no token here: first create one, or remove security.anonymous");
+    return ApiException.of(
+        ApiException.Reason.INVALID,
+        "reading needs no token here: first create one, or remove security.anonymous",
+        ChangeCode.PUBLISHING_NEEDS_TOKENS.of());
   }
 
   private Publication preview(PublishRequest request) {
@@ -84,11 +91,13 @@ public record PublicNetworks(DisclosureChoices choices) {
 
   private void requirePublishable(String network) {
     if (!choices.access().federation().accessOf(Ticket.ANONYMOUS, false).allows(network)) {
-      throw invalid(
-          isForeign(network)
-              ? "'%s' may not be shown without a token: ask its owner to share it with --allow anonymous"
-                  .formatted(network)
-              : "a sharing policy restricts '" + network + "': have the operator remove it");
+      throw isForeign(network)
+          ? ApiException.of(
+              ApiException.Reason.INVALID,
+              "'%s' may not be shown without a token: ask its owner to share it with --allow anonymous"
+                  .formatted(network),
+              ChangeCode.PUBLISHING_NOT_GRANTED.of(network))
+          : invalid("a sharing policy restricts '" + network + "': have the operator remove it");
     }
   }
 

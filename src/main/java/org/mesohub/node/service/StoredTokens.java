@@ -4,6 +4,7 @@ import static org.mesohub.api.ApiException.invalid;
 
 import com.google.protobuf.ByteString;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -99,6 +100,7 @@ public record StoredTokens(
             .build();
     requireUsable(token);
     String text = describe(token);
+    boolean isFirst = !principals.requiresTokens();
     byte[] hash = Sha256.of(secret);
     if (!groups.isEmpty() || token.getExpiresUs() != 0) {
       requireValidLimits(token);
@@ -106,7 +108,16 @@ public record StoredTokens(
     }
     var stored = TokenSetting.newBuilder().setInfo(token).setHash(ByteString.copyFrom(hash));
     settings.update(StoredAccess.TOKEN, token.getId(), none -> stored.build());
-    return SettingsCalls.issued(secret, Notice.notes(text + awaitMembers.get()));
+    var lines = new ArrayList<>(Notice.notes(text));
+    if (isFirst) {
+      lines.add(
+          ChangeCode.CLIENTS_NEED_TOKENS
+              .of()
+              .forCommands(
+                  "clients now need a token, as do peers that were not invited: set MESOHUB_TOKEN"));
+    }
+    lines.addAll(Notice.notes(awaitMembers.get()));
+    return SettingsCalls.issued(secret, lines);
   }
 
   /** Stores the {@link FirstToken}, in place of one whose secret was never shown. */
@@ -249,9 +260,7 @@ public record StoredTokens(
     if (has(token, Right.READ) && settings.all(Partner.KIND).containsKey(token.getPrincipal())) {
       text += "\nthe right read is not limited to what is shared with the partner of this name";
     }
-    if (!principals.requiresTokens()) {
-      text += "\nclients now need a token, as do peers that were not invited: set MESOHUB_TOKEN";
-    }
+
     return text;
   }
 

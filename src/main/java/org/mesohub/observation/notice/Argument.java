@@ -6,6 +6,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Wording;
@@ -111,7 +112,11 @@ public sealed interface Argument {
   }
 
   /** An instant, in microseconds since 1970. */
-  record Time(long micros, String text) implements Argument {}
+  record Time(long micros, String text) implements Argument {
+    public Time(long micros) {
+      this(micros, Timestamps.format(micros));
+    }
+  }
 
   /** Another notice, such as a refusal to which the name of its file is added. */
   record Nested(Notice notice) implements Argument {
@@ -130,6 +135,13 @@ public sealed interface Argument {
       return new Nested(notice.inUnits(units));
     }
   }
+
+  /**
+   * Something that commands name by an id or a syntax, such as an edit.
+   *
+   * @param notice says the same for people
+   */
+  record Reworded(String text, Notice notice) implements Argument {}
 
   /** A list, which is written with commas. */
   record Many(List<Argument> items) implements Argument {

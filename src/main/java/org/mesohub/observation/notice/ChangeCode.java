@@ -71,7 +71,7 @@ public enum ChangeCode implements Code {
           "choose another id")),
   LATER_EDIT_DEPENDS(
       Severity.ERROR,
-      "the later edit {id} ({kind} of {station}) depends on it",
+      "{edit} depends on it",
       Remedy.of(
           "undo that first with 'mesohub station withdraw {id}'",
           "undo that first on the History page")),
@@ -297,7 +297,309 @@ public enum ChangeCode implements Code {
       Severity.ERROR,
       "that is not an address",
       Remedy.everywhere(
-          "give HOST:PORT, or a URL without credentials such as https://hub.example.org"));
+          "give HOST:PORT, or a URL without credentials such as https://hub.example.org")),
+
+  // Parts of other notices.
+  RULE_NAMED(Severity.NOTE, "the {kind} of {variable} at {station} {period}", Remedy.NONE),
+  EDIT_NAMED(Severity.NOTE, "the {kind} of {station} {period}", Remedy.NONE),
+  EDIT_OF_PARTNER(Severity.NOTE, "{edit}, which {cluster} has entered,", Remedy.NONE),
+  BETWEEN_TIMES(Severity.NOTE, "from {from} to {to}", Remedy.NONE),
+  FROM_TIME(Severity.NOTE, "from {from} on", Remedy.NONE),
+  UNTIL_TIME(Severity.NOTE, "until {to}", Remedy.NONE),
+  AT_TIME(Severity.NOTE, "for {time}", Remedy.NONE),
+  AT_ALL_TIMES(Severity.NOTE, "for all times", Remedy.NONE),
+  AT_STATION(Severity.ERROR, "{station}: {cause}", Remedy.NONE),
+
+  // Flags, adjustments and estimates.
+  ADJUSTMENT_OVERLAPS(
+      Severity.WARNING,
+      "{adjustment} overlaps this one, and both apply",
+      Remedy.everywhere("withdraw it if this one replaces it")),
+  ADJUSTMENT_IS_EQUAL(
+      Severity.WARNING,
+      "{adjustment} has the same effect as this one; where they overlap, it applies once",
+      Remedy.NONE),
+  REPEAT_STILL_APPLIES(
+      Severity.WARNING,
+      "{adjustment} repeats {withdrawn}, and still applies",
+      Remedy.everywhere("withdraw it too if it is the same correction")),
+  RULE_OVERRIDDEN(Severity.WARNING, "{rule} is overridden where the periods overlap", Remedy.NONE),
+  RULE_ENTERED_TWICE(
+      Severity.ERROR,
+      "{rule} was entered twice",
+      Remedy.everywhere("withdraw one of the two first")),
+  PUBLIC_MARK_FIXED(
+      Severity.ERROR,
+      "the public mark of {adjustment} cannot change, because it would then apply after {other}",
+      Remedy.everywhere("withdraw both, and enter them again in their order")),
+  RULE_KEEPS_ROWS(Severity.WARNING, "{rule} keeps covering the rows of {stations}", Remedy.NONE),
+  RULE_COVERS_ONE_ID(
+      Severity.WARNING,
+      "{rule} covers only the rows that are put as {station}, future ones too",
+      Remedy.everywhere("repeat it if it holds for all, or withdraw it")),
+  RULE_OMITS_COPY(Severity.WARNING, "the copy {variable} is not covered: {cause}", Remedy.NONE),
+  TEXT_NOT_CHANGEABLE(Severity.ERROR, "{variable} is text, and cannot be {changed}", Remedy.NONE),
+  NOT_A_DIRECTION(
+      Severity.ERROR,
+      "{variable} is not a direction in degrees",
+      Remedy.everywhere("use an offset or a gain")),
+  IS_A_DIRECTION(Severity.ERROR, "{variable} is a direction", Remedy.everywhere("rotate it")),
+  VARIABLE_HAS_NO_UNIT(
+      Severity.ERROR, "{variable} has no unit", Remedy.everywhere("give the {amount} without one")),
+  AMOUNT_IN_OTHER_UNIT(
+      Severity.ERROR,
+      "the {amount} of {variable} needs a unit that converts to {unit}",
+      Remedy.of("write it as '{number} {unit}'", "give it in such a unit")),
+  COUNTER_NOT_ESTIMATED(
+      Severity.ERROR,
+      "{variable} is a counter",
+      Remedy.everywhere("estimate the precipitation of a day or an interval instead")),
+  POSITION_NOT_ESTIMATED(
+      Severity.ERROR,
+      "{variable} is part of the position",
+      Remedy.everywhere("record a move instead")),
+  ESTIMATE_IMPOSSIBLE(
+      Severity.ERROR,
+      "the estimate {number} {unit} is no possible value of {variable}",
+      Remedy.everywhere("check the number and its unit")),
+  ESTIMATE_NEEDS_DAY(
+      Severity.ERROR,
+      "{station} has no values of {variable} within a day",
+      Remedy.of(
+          "give a date, or name the interval as in {variable}/3600s",
+          "estimate the value of a whole day")),
+  ESTIMATE_BETWEEN_ROWS(
+      Severity.ERROR,
+      "{station} has no value of {variable} that ends at that time",
+      Remedy.everywhere("give the end of one of its intervals of {interval}")),
+  SEVERAL_SERIES(
+      Severity.ERROR,
+      "{station} has several series of {variable}",
+      Remedy.everywhere("estimate one of {series}")),
+  APPROVAL_WITHOUT_END(
+      Severity.ERROR, "the approval has no end", Remedy.of("set to_us", "give its last day")),
+
+  // Shifts.
+  SHIFT_REPEATED(
+      Severity.ERROR,
+      "{shift} has already moved rows of that period by {amount}",
+      Remedy.of(
+          "nothing was changed: leave its period out, or withdraw it",
+          "leave its period out, or withdraw it")),
+  RULE_OLDER_THAN_JOIN(
+      Severity.ERROR,
+      "{rule} is older than a join, and cannot follow its rows",
+      Remedy.of(
+          "nothing was changed: withdraw it, shift, and enter it again",
+          "withdraw it, shift, and enter it again")),
+  EDIT_HAS_MOVED_ROWS(
+      Severity.ERROR,
+      "{edit} is part of a commit that has moved rows",
+      Remedy.of(
+          "nothing was changed: revert commit {commit}", "undo that change on the History page")),
+  SHIFTED_INTO_PERIOD(
+      Severity.ERROR,
+      "{shift} has moved rows into its period since",
+      Remedy.everywhere("withdraw that first")),
+  SHIFTED_SINCE(
+      Severity.ERROR, "{shift} has moved its rows since", Remedy.everywhere("withdraw that first")),
+  ROW_IS_COPY(
+      Severity.ERROR,
+      "the row of {time} was copied from cluster {cluster}",
+      Remedy.of("nothing was changed: shift the rows there", "shift the rows there")),
+  ROW_IS_DAILY(
+      Severity.ERROR,
+      "the row of {time} is of a daily table, which has a date and no clock",
+      Remedy.of(
+          "nothing was changed: shift the periods before and after it",
+          "shift the periods before and after it")),
+  ROW_WOULD_LEAVE_RANGE(
+      Severity.ERROR,
+      "the row of {time} would move to {moved}",
+      Remedy.of("nothing was changed: check the amount", "check the amount")),
+  ROW_WOULD_OVERWRITE(
+      Severity.ERROR,
+      "the row of {time} would overwrite the row of {other}",
+      Remedy.of(
+          "nothing was changed: correct the period, or delete one of the two rows",
+          "correct the period")),
+
+  // Sensors.
+  STATION_WITHOUT_VALUES(
+      Severity.ERROR,
+      "this cluster has no values of station '{station}'",
+      Remedy.of(
+          "see 'mesohub stations', or ask the partner that owns it",
+          "its sensors are listed once it has reported, or by the partner that owns it")),
+  UNKNOWN_SENSOR(
+      Severity.ERROR,
+      "there is no sensor '{sensor}'",
+      Remedy.of("see 'mesohub sensors list'", "open Sensors again")),
+  UNKNOWN_HEADING(
+      Severity.ERROR,
+      "table {table} has no heading '{heading}'",
+      Remedy.of("see 'mesohub sensors list'", "open Sensors again")),
+  SENSOR_WITHOUT_VALUES(
+      Severity.WARNING,
+      "no stored values are known to be of '{sensor}'",
+      Remedy.of("check its spelling with 'mesohub sensors list'", "")),
+  NOT_A_COLUMN(
+      Severity.ERROR,
+      "{meaning} is no column",
+      Remedy.of("write {forms}", "check the “Height (m)” and the “Sensor number”")),
+  INVALID_MEANING(Severity.ERROR, "the meaning of '{sensor}': {cause}", Remedy.NONE),
+  SENSORS_WOULD_BE_EQUAL(
+      Severity.ERROR,
+      "'{sensor}' and '{other}' would both be {meaning}",
+      Remedy.of(
+          "change both at once, or add a height or a sensor number, as in {example}",
+          "give one of them another “Height (m)” or “Sensor number”")),
+  COLUMN_IS_SHARED(
+      Severity.WARNING,
+      "'{other}' of another table is stored in the same column as '{sensor}', so its values move too",
+      Remedy.of("limit the period or the source", "limit the period")),
+  VALUE_EXISTS(
+      Severity.ERROR, "{station} already has another value of {meaning} at {time}", Remedy.NONE),
+  VALUES_WOULD_COLLIDE(
+      Severity.ERROR,
+      "{collision}",
+      Remedy.of(
+          "nothing was changed: change that column in the same command, choose another sensor as in air_temperature[Cel]#1, or limit the period",
+          "choose another “Height (m)” or “Sensor number”, or limit the period")),
+  VALUES_CANNOT_MOVE(Severity.WARNING, "the stored values cannot move: {collision}", Remedy.NONE),
+  SOME_STORED_VALUES(Severity.WARNING, "{count} of the stored values {cause}", Remedy.NONE),
+  STORED_WITHOUT_HEADING(
+      Severity.WARNING,
+      "were stored without their heading, as by release 0.5.0, and stay because another table has their column too",
+      Remedy.of("name their files with --source", "upload their files again")),
+  RULE_COVERS_MOVED_VALUES(
+      Severity.WARNING,
+      "{rule} also applies to the moved values",
+      Remedy.everywhere("withdraw it if it should not")),
+  ESTIMATE_FOLLOWS_VALUE(
+      Severity.WARNING,
+      "{estimate} follows only a stored value",
+      Remedy.everywhere("if it filled a gap, enter it again")),
+  ADJUSTMENT_CANNOT_FOLLOW(
+      Severity.ERROR,
+      "{adjustment} cannot follow its values: {cause}",
+      Remedy.of("nothing was changed: withdraw it first", "withdraw it first")),
+
+  // Spellings.
+  STATION_DIFFERS_BY_CASE(
+      Severity.WARNING,
+      "station '{station}' differs from '{other}' only by case, and is stored separately",
+      Remedy.of(
+          "if they are one station, join them with 'mesohub station rename'",
+          "if they are one station, correct the id, or join them with “Rename” on the station's page")),
+  NETWORK_DIFFERS_BY_CASE(
+      Severity.WARNING,
+      "network '{network}' differs from '{other}' only by case: station lists describe both, but their rows are selected separately",
+      Remedy.of(
+          "to keep them together, delete these rows, add the alias {network}: {other} to networks.aliases, and put them again",
+          "if they are one network, enter '{other}' as the “Network”")),
+  NEW_NETWORK_DIFFERS_BY_CASE(
+      Severity.WARNING,
+      "network '{network}' is new, and differs from '{other}' only by case",
+      Remedy.everywhere("if they are one network, write '{other}'")),
+
+  // Alerts, tokens and partners.
+  UNKNOWN_ALERT(
+      Severity.ERROR,
+      "no rule '{name}' that this token may remove",
+      Remedy.of("a configured rule is removed from its file", "reload the page")),
+  PUBLISHING_NEEDS_TOKENS(
+      Severity.ERROR,
+      "everybody can already read everything here",
+      Remedy.everywhere("first become the administrator on the People page")),
+  PUBLISHING_NOT_GRANTED(
+      Severity.ERROR,
+      "'{network}' may not be shown to the public",
+      Remedy.everywhere("ask its owner to allow that")),
+  NETWORK_IS_PUBLIC(
+      Severity.NOTE,
+      "visitors get the values and records that you have chosen, but no notes or reasons that are not marked as public",
+      Remedy.NONE),
+  ITEMS_WITHHELD(Severity.NOTE, "withheld of {network}: {items}", Remedy.NONE),
+  GRANTS_ENDED(Severity.NOTE, "some permissions for {network} have ended", Remedy.NONE),
+  SHARES_PAUSED(
+      Severity.NOTE,
+      "paused since a restore: {shares}",
+      Remedy.everywhere("ask the server's operator to resume access")),
+  PRIVATE_PARTS_NEED_COPY(
+      Severity.ERROR,
+      "only a copy of {network} can hold private parts",
+      Remedy.everywhere("also let them keep a copy")),
+  SHARE_FORBIDDEN_BY_POLICY(
+      Severity.ERROR,
+      "a policy withholds {network} from {cluster}",
+      Remedy.everywhere("ask the server's operator to change it")),
+  UNKNOWN_PARTNER(
+      Severity.ERROR,
+      "{cluster} is not a partner",
+      Remedy.everywhere("reload the page, and invite it if you want to share with it")),
+  ALREADY_A_PARTNER(
+      Severity.ERROR,
+      "{cluster} is already a partner, because it has joined this cluster, and its invitation is no longer valid",
+      Remedy.of("see mesohub peer status", "change what it reads on the People page")),
+  INVITATION_REFUSED(
+      Severity.ERROR,
+      "{cluster} does not accept the invitation, which may have expired, or been withdrawn or used",
+      Remedy.everywhere("ask its administrator for a new one")),
+  INVITER_UNREACHABLE(
+      Severity.ERROR,
+      "{cluster} cannot be reached at {addresses}",
+      Remedy.everywhere(
+          "try again later, or ask its administrator whether it is running at that address")),
+  CLIENTS_NEED_TOKENS(
+      Severity.NOTE,
+      "everybody now needs a token to sign in or to send data, except invited partners",
+      Remedy.NONE),
+  ALERT_NOT_DELIVERED(
+      Severity.WARNING, "delivery to {destination} failed and is retried: {cause}", Remedy.NONE),
+  NO_COPY_TO_DELIVER(
+      Severity.ERROR,
+      "this cluster has no copy of the network {network} to deliver from",
+      Remedy.of("run 'mesohub peer copy' first", "ask the server's operator to keep one")),
+  DELIVERY_NOT_GRANTED(
+      Severity.ERROR,
+      "the network {network} has rows of another cluster, which does not allow passing them on",
+      Remedy.of("ask for 'mesohub peer share --allow forward'", "ask its owner to allow that")),
+  DELIVERED_COLUMN_EMPTY(
+      Severity.WARNING,
+      "the column {column} has no value in the latest rows",
+      Remedy.of(
+          "check its variable, and that 'mesohub access show' does not withhold it",
+          "check its variable, and that it is not withheld")),
+  DELIVERED_IDS_EQUAL(
+      Severity.ERROR,
+      "the stations {station} and {other} would both be sent as {id}",
+      Remedy.of(
+          "give them distinct identifiers for --station-ids", "give them distinct identifiers")),
+  STATIONS_NOT_DELIVERED(
+      Severity.WARNING,
+      "stations without an identifier {scheme} are not sent: {stations}{more}",
+      Remedy.of(
+          "set it with 'mesohub station set --id {scheme}=ID'",
+          "ask the server's operator to record it")),
+  SENSOR_IS_PRIVATE(
+      Severity.ERROR,
+      "{variable} is marked as private",
+      Remedy.everywhere("give it another meaning with “Sensors” on its station's page")),
+  UNKNOWN_DISCLOSED_ITEM(
+      Severity.ERROR,
+      "network {network} no longer has '{name}'",
+      Remedy.everywhere("reload the page")),
+  MAIL_NOT_SET_UP(
+      Severity.ERROR, "mail is not set up on this server", Remedy.everywhere("ask its operator")),
+  DELIVERY_IS_PAUSED(
+      Severity.ERROR,
+      "{name} is paused since a restore",
+      Remedy.everywhere("ask the server's operator to resume access")),
+  UNKNOWN_DELIVERY(
+      Severity.ERROR,
+      "there is no delivery '{name}'",
+      Remedy.of("list them again", "reload the page"));
 
   private final Template template;
 

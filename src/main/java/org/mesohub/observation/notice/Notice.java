@@ -33,6 +33,11 @@ public record Notice(Code code, Severity severity, String field, Map<String, Arg
     return plain(Severity.WARNING, text);
   }
 
+  /** Returns a notice that the pages word as this one, and that has another text for commands. */
+  public Notice forCommands(String text) {
+    return ReadCode.TEXT.of(new Argument.Reworded(text, this)).as(severity);
+  }
+
   public Notice as(Severity other) {
     return new Notice(code, other, field, arguments);
   }

@@ -14,6 +14,14 @@ public interface Noticed {
     return cause instanceof Noticed noticed ? noticed.notice() : null;
   }
 
+  /** The notice of a failure, or else its message as one. */
+  static Notice orPlain(Throwable failure) {
+    Notice notice = of(failure);
+    return notice != null
+        ? notice
+        : Notice.plain(Severity.ERROR, String.valueOf(failure.getMessage()));
+  }
+
   static boolean has(Throwable failure, Code code) {
     Notice notice = of(failure);
     return notice != null && notice.code().equals(code);

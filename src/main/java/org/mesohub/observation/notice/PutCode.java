@@ -10,6 +10,41 @@ public enum PutCode implements Code {
       Remedy.of(
           "give one of those with --network, or remove the rows that name another",
           "choose one of those as the “Network”, or remove the rows that name another")),
+  SERIES_CONTINUED(
+      Severity.WARNING,
+      "'{heading}' names {column}, but continues the station's series in another column",
+      Remedy.of(
+          "move the series with 'mesohub sensors set' and --apply",
+          "move the series with “Sensors” on the station's page")),
+  ARRAY_NOT_READ(
+      Severity.WARNING,
+      "numbers in an array are not read, such as {fields}",
+      Remedy.of(
+          "name them so in a mapping or with 'mesohub sensors set --network NETWORK'",
+          "name them so in a “Mapping”")),
+  HIDDEN_SHEETS_SKIPPED(
+      Severity.WARNING,
+      "skipped the hidden {noun} {sheets}",
+      Remedy.of("--sheet NAME reads one", "to read one, choose it as the “Sheet”")),
+  ANSWERS_NOT_APPLIED(
+      Severity.WARNING,
+      "the answers on columns and units were not applied, because the format or the mapping defines the columns",
+      Remedy.of(
+          "correct stored values with 'mesohub sensors set'",
+          "correct stored values with “Sensors” on the station's page")),
+  ANSWERS_REMEMBERED(
+      Severity.NOTE,
+      "the answers are remembered for later files with these headings in network '{network}'",
+      Remedy.NONE),
+  REPLACEMENT_UNREADABLE(
+      Severity.ERROR,
+      "replacing would remove all rows of the earlier file, because no row of this one can be read",
+      Remedy.everywhere("see why its rows are rejected")),
+  REPLACEMENT_OF_LIST(
+      Severity.ERROR,
+      "a station list replaces nothing",
+      Remedy.of("put it without --replace", "press Store instead")),
+  COLUMNS_LISTED(Severity.NOTE, "{use}{columns}", Remedy.NONE),
   MAY_BE(Severity.NOTE, "it may be {column}", Remedy.NONE),
   PROPOSAL_NOT_APPLIED(
       Severity.WARNING,
@@ -413,24 +448,22 @@ public enum PutCode implements Code {
           "to remove them, withdraw the approval and repeat the put",
           "to remove them, withdraw the approval and upload the file again")),
   FORMER_TIMES_REPEATED(
-      Severity.NOTE,
-      "unchanged: {rows} that were moved by {amount} with shift {shift}",
-      Remedy.NONE),
+      Severity.NOTE, "unchanged: {rows} that were moved by {amount} with {shift}", Remedy.NONE),
   FORMER_TIMES_SET_ASIDE(
       Severity.WARNING,
-      "set aside: {rows} with new values and the wrong clock that shift {shift} has corrected by {amount}",
+      "set aside: {rows} with new values and the wrong clock that {shift} has corrected by {amount}",
       Remedy.of(
           "see them at their corrected times with 'mesohub aside', and store them with 'mesohub aside --apply'",
           "to store them at their corrected times, choose “Rows set aside” on the station's page")),
   MOVED_ROWS_KEPT(
       Severity.WARNING,
-      "set aside: {rows} that would overwrite earlier ones of this source, which shift {shift} has moved by {amount}",
+      "set aside: {rows} that would overwrite earlier ones of this source, which {shift} has moved by {amount}",
       Remedy.of(
           "if the clock is still wrong, withdraw the shift, run 'mesohub aside --apply' and shift again; otherwise only apply them",
           "if the clock is still wrong, withdraw the shift, store them under “Rows set aside” and shift again; otherwise only store them")),
   ROWS_IN_SHIFTED_PERIOD(
       Severity.WARNING,
-      "taken at the times given: {rows} of a period whose clock shift {shift} has corrected by {amount}",
+      "taken at the times given: {rows} of a period whose clock {shift} has corrected by {amount}",
       Remedy.of(
           "if they have the same wrong clock, revert this put and withdraw the shift, then put and shift again",
           "if they have the same wrong clock, undo this upload and withdraw the shift, then upload and shift again")),

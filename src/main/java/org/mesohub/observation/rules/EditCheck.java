@@ -13,6 +13,10 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.InvalidValueException;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Change.Operation;
 import org.mesohub.observation.station.Description.Field;
@@ -141,46 +145,43 @@ public final class EditCheck {
 
   /** Checks that an adjustment makes sense for a column. */
   public static void check(Change.Adjust adjust, Column column) {
-    String name = column.variable();
-    require(column.kind() != ValueKind.TEXT, name + " is text, and cannot be adjusted");
+    var name = new Argument.Variable(column.variable());
+    require(column.kind() != ValueKind.TEXT, ChangeCode.TEXT_NOT_CHANGEABLE.of(name, "adjusted"));
     boolean rotates = adjust.operation() == Operation.ROTATE;
     require(
         rotates == Compass.isDirection(column),
-        rotates
-            ? name + " is not a direction in degrees; use an offset or a gain"
-            : name + " is a direction; rotate it");
+        (rotates ? ChangeCode.NOT_A_DIRECTION : ChangeCode.IS_A_DIRECTION).of(name));
     if (adjust.operation() == Operation.OFFSET) {
       require(
-          !name.contains("precipitation"),
+          !column.variable().contains("precipitation"),
           "an offset would give dry periods rain; use a gain, or flag the values");
-      require(
-          Units.convertible(adjust.unit(), column.unit()),
-          column.unit().isEmpty()
-              ? name + " has no unit; give the offset without one"
-              : "the offset of %1$s needs a unit that converts to %2$s; write it as '%3$s %2$s'"
-                  .formatted(name, column.unit(), adjust.amount().toPlainString()));
+      checkUnit("offset", adjust.amount(), adjust.unit(), column);
     }
   }
 
   /** Checks that an estimate is a possible value of a column. */
   public static void check(Change.Estimate estimate, Column column) {
-    String name = column.variable();
-    require(column.kind() != ValueKind.TEXT, name + " is text, and cannot be estimated");
-    require(
-        !Target.isCounter(column),
-        name + " is a counter; estimate the precipitation of a day or an interval instead");
-    require(!Target.isPosition(column), name + " is part of the position; record a move instead");
-    require(
-        Units.convertible(estimate.unit(), column.unit()),
-        column.unit().isEmpty()
-            ? name + " has no unit; give the estimate without one"
-            : "the estimate of %1$s needs a unit that converts to %2$s; write it as '%3$s %2$s'"
-                .formatted(name, column.unit(), estimate.value().toPlainString()));
+    var name = new Argument.Variable(column.variable());
+    require(column.kind() != ValueKind.TEXT, ChangeCode.TEXT_NOT_CHANGEABLE.of(name, "estimated"));
+    require(!Target.isCounter(column), ChangeCode.COUNTER_NOT_ESTIMATED.of(name));
+    require(!Target.isPosition(column), ChangeCode.POSITION_NOT_ESTIMATED.of(name));
+    checkUnit("estimate", estimate.value(), estimate.unit(), column);
     double value = Units.convert(estimate.value().doubleValue(), estimate.unit(), column.unit());
     require(
         VariableDictionary.range(column).map(range -> range.contains(value)).orElse(true),
-        "the estimate %s %s is no possible value of %s; check the number and its unit"
-            .formatted(estimate.value().toPlainString(), estimate.unit(), name));
+        ChangeCode.ESTIMATE_IMPOSSIBLE.of(
+            estimate.value().toPlainString(), new Argument.Unit(estimate.unit()), name));
+  }
+
+  private static void checkUnit(String what, BigDecimal number, String unit, Column column) {
+    if (!Units.convertible(unit, column.unit())) {
+      var name = new Argument.Variable(column.variable());
+      throw new InvalidValueException(
+          column.unit().isEmpty()
+              ? ChangeCode.VARIABLE_HAS_NO_UNIT.of(name, what)
+              : ChangeCode.AMOUNT_IN_OTHER_UNIT.of(
+                  what, name, new Argument.Unit(column.unit()), number.toPlainString()));
+    }
   }
 
   /** Checks only the zone of a rule of days, which is needed to resolve the rest. */
@@ -225,6 +226,12 @@ public final class EditCheck {
   private static void require(boolean holds, String fault) {
     if (!holds) {
       throw new IllegalArgumentException(fault);
+    }
+  }
+
+  private static void require(boolean holds, Notice fault) {
+    if (!holds) {
+      throw new InvalidValueException(fault);
     }
   }
 }

@@ -7,6 +7,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.PutCode;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 
@@ -42,11 +46,11 @@ public final class Overlaps {
   }
 
   /** For the author of a new adjustment that overlaps a known one. */
-  public static String warning(Edit added, Edit known) {
-    return name(known)
-        + (countOnce(added, known)
-            ? " has the same effect as this one; where they overlap, it applies once"
-            : " overlaps this one, and both apply; withdraw it if this one replaces it");
+  public static Notice warning(Edit added, Edit known) {
+    return (countOnce(added, known)
+            ? ChangeCode.ADJUSTMENT_IS_EQUAL
+            : ChangeCode.ADJUSTMENT_OVERLAPS)
+        .of(name(known));
   }
 
   /**
@@ -75,19 +79,19 @@ public final class Overlaps {
           .ifPresent(other ->
               warnings.add(
                   "%s overlaps %s, and both apply where they cover the same values; withdraw one if they are the same correction"
-                      .formatted(name(edit), other.id())));
+                      .formatted(name(edit).text(), other.id())));
       earlier.add(edit);
     }
     return warnings;
   }
 
   /** For the sender of values under an adjustment or a join, which may be a download. */
-  public static String putWarning(Edit edit) {
+  public static Notice putWarning(Edit edit) {
     return edit.change() instanceof Change.Rename join
-        ? "%s was joined with %s, and a download has the counters of both under one id; if this put is one, totals may now count the step between them as precipitation: revert it, and put each gauge's rows under its own id"
-            .formatted(edit.station(), join.id())
-        : name(edit)
-            + " applies in the period of this put; rows of that station that were downloaded without --raw (&.raw=true) would be adjusted twice: if so, revert the put, and get them raw";
+        ? Notice.warning(
+            "%s was joined with %s, and a download has the counters of both under one id; if this put is one, totals may now count the step between them as precipitation: revert it, and put each gauge's rows under its own id"
+                .formatted(edit.station(), join.id()))
+        : PutCode.ADJUSTMENT_APPLIES.of(name(edit));
   }
 
   /** A remark for an adjustment that repeats an earlier one of a list; otherwise empty. */
@@ -100,12 +104,14 @@ public final class Overlaps {
         : "";
   }
 
-  public static String name(Edit adjustment) {
+  public static Argument name(Edit adjustment) {
     String cluster = adjustment.stamp().cluster();
-    return "adjustment %s of %s%s"
-        .formatted(
-            adjustment.id(),
-            adjustment.station(),
-            cluster.isEmpty() ? "" : " from cluster " + cluster);
+    return EditNames.as(
+        "adjustment %s of %s%s"
+            .formatted(
+                adjustment.id(),
+                adjustment.station(),
+                cluster.isEmpty() ? "" : " from cluster " + cluster),
+        adjustment);
   }
 }

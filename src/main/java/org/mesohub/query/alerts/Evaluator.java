@@ -195,8 +195,8 @@ final class Evaluator {
     var failures = new TreeMap<>(unlisted(gone, selection, round));
     covered.stream()
         .filter(one -> one.unreadable() && !down.contains(one.cluster()))
-        .forEach(one ->
-            failures.put(one.station(), "its last rows cannot be read, see 'mesohub overview'"));
+        .forEach(
+            one -> failures.put(one.station(), "its last rows cannot be read; see the overview"));
     if (values != null) {
       failures.putAll(values.failures);
     }

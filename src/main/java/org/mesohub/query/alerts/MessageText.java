@@ -51,7 +51,7 @@ record MessageText(String cluster, String site) {
   record Line(String text, String link) {}
 
   static String subject(AlertMessage message) {
-    String start = name(message) + " " + message.getState();
+    String start = inert(name(message)) + " " + message.getState();
     return switch (message.getCount()) {
       case 0 -> start;
       case 1 -> start + ": " + label(message.getStations(0));

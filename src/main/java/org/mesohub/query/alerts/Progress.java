@@ -17,9 +17,10 @@ import org.mesohub.weather.overview.Health;
  * The rows that may still change an alert: those from a station's start on, or, as most stations
  * have none, those that were current at {@code time}. Immutable; times are microseconds.
  *
- * <p>A station has its own start in three cases: after a recent message, so that an episode is not
- * repeated; while it fires, so that a late row does not split the episode; and while it has no
- * current row, so that all of a logger's backlog is tested.
+ * <p>A station has its own start in four cases: under a new rule, so that no episode is reported
+ * that had ended before; after a recent message, so that an episode is not repeated; while it
+ * fires, so that a late row does not split the episode; and while it has no current row, so that
+ * all of a logger's backlog is tested.
  */
 record Progress(long time, Map<StationKey, Long> starts) {
   static Progress of(AlertLedger ledger, List<Health> stations, long now) {
@@ -29,11 +30,19 @@ record Progress(long time, Map<StationKey, Long> starts) {
         .getStartsList()
         .forEach(
             one -> starts.put(new StationKey(one.getNetwork(), one.getStation()), one.getTimeUs()));
-    if (stored.getTimeUs() == 0 && ledger.sequence() > 0) {
-      // A release that records no progress may have reported any earlier row.
-      stations.forEach(one -> starts.put(one.station(), one.lastRowMicros()));
-    }
-    return new Progress(stored.getTimeUs() == 0 ? now : stored.getTimeUs(), starts);
+    return stored.getTimeUs() == 0
+        ? fresh(stations, now)
+        : new Progress(stored.getTimeUs(), starts);
+  }
+
+  /**
+   * That of a new or changed rule, and of a release that records none. Of the rows that are stored
+   * already, only a station's latest can change its alert.
+   */
+  static Progress fresh(List<Health> stations, long now) {
+    var starts = new HashMap<StationKey, Long>();
+    stations.forEach(one -> starts.put(one.station(), one.lastRowMicros() + 1));
+    return new Progress(now, starts);
   }
 
   /**

@@ -123,6 +123,9 @@ final class RuleMachine {
       checkpoint = stored.progress();
       progress = Progress.of(stored, stations, now);
     }
+    if (!judgedBy.isEmpty() && !judgedBy.equals(rule.when())) {
+      progress = Progress.fresh(stations, now);
+    }
     progress = progress.renamed(stations, currentId);
     return new Readings.Position(
         rule, progress, renamed(stored, currentId).firingStations().keySet(), now);

@@ -289,11 +289,7 @@ final class RuleSet {
     boolean own =
         states.stream().anyMatch(rule -> rule.name().equals(name) && editor.mayChange(rule));
     if (!stored.containsKey(name) || !(own || editor.admin())) {
-      throw new ApiException(
-          ApiException.Reason.NOT_FOUND,
-          "no rule '"
-              + name
-              + "' that this token may remove; a configured rule is removed from its file");
+      throw new ApiException(ApiException.Reason.NOT_FOUND, ChangeCode.UNKNOWN_ALERT.of(name));
     }
     requireUnused(name);
   }

@@ -21,8 +21,13 @@ import io.vertx.ext.mail.MailMessage;
 import io.vertx.ext.mail.SMTPException;
 import io.vertx.ext.mail.StartTLSOptions;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.Date;
@@ -259,8 +264,11 @@ public record Transport(Vertx vertx, @Nullable MailServer server, Proxies proxie
     String text;
     if (failure instanceof TimeoutException) {
       text = "no response within " + timeout + " s";
-    } else if (failure instanceof UnknownHostException) {
-      text = "the host name is unknown";
+    } else if (failure instanceof UnknownHostException || cause instanceof SocketException) {
+      text = noConnection(failure instanceof UnknownHostException ? failure : cause);
+    } else if (isAboutCertificate(failure)) {
+      text =
+          "its certificate has expired, is for another host name, or is not from a trusted authority";
     } else if (cause instanceof NotSslRecordException) {
       text = "the server does not speak TLS on this port";
     } else if (server != null
@@ -280,5 +288,21 @@ public record Transport(Vertx vertx, @Nullable MailServer server, Proxies proxie
         MessageText.inert(text),
         permanent && text.contains(": sending data failed"),
         permanent && text.contains(": AUTH ") ? LOGIN_PAUSE_S : 0);
+  }
+
+  /** Says in words why a connection has failed, or has ended. */
+  public static String noConnection(Throwable failure) {
+    return switch (failure) {
+      case UnknownHostException _ -> "the host name is unknown";
+      case ConnectException _, NoRouteToHostException _ ->
+          "nothing answers at this address; check it, and that the receiver is running";
+      case SocketTimeoutException _ -> "no response in time";
+      default -> "the connection has failed; check the address, and try again";
+    };
+  }
+
+  private static boolean isAboutCertificate(@Nullable Throwable failure) {
+    return failure != null
+        && (failure instanceof CertificateException || isAboutCertificate(failure.getCause()));
   }
 }

@@ -28,6 +28,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
+import org.mesohub.observation.notice.Argument;
 import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.rules.EditCheck;
@@ -40,6 +41,7 @@ import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.GaugeKind;
 import org.mesohub.observation.station.Shift;
 import org.mesohub.query.context.ReadContext;
+import org.mesohub.query.local.NetworkSpellings;
 import org.mesohub.storage.scan.RuleNames;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.StationPositions;
@@ -97,8 +99,30 @@ public final class EditPlan {
     return plan.listStations()
         .compose(listed -> StoredNames.inSequence(request.edits(), plan::findHeading))
         .compose(found -> plan.resolve(oneSite))
+        .compose(done -> plan.warnOfSpellings())
         .compose(done -> plan.putCells(cells))
         .compose(done -> plan.commit());
+  }
+
+  /** Warns of a new station whose network differs only by case from that of other stations. */
+  private Future<?> warnOfSpellings() {
+    if (created.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    return context
+        .ownStations(Selection.ALL)
+        .map(all -> new NetworkSpellings(all.stream().map(one -> one.key().network()).toList()))
+        .map(known -> {
+          for (StationKey station : created) {
+            List<String> others = known.of(station.network());
+            if (!others.isEmpty() && !others.contains(station.network())) {
+              warnings.add(
+                  ChangeCode.NEW_NETWORK_DIFFERS_BY_CASE.of(station.network(), others.getFirst()));
+            }
+          }
+          return known;
+        })
+        .otherwiseEmpty(); // a list that cannot be read must not prevent the edit
   }
 
   /** A dry run comes first, so that a request that is refused leaves no cells. */
@@ -285,7 +309,9 @@ public final class EditPlan {
           if (station != null
               && station.rows() > 0
               && !station.variables().contains(kind.type().variable)) {
-            warnings.add(ChangeCode.GAUGE_WITHOUT_READINGS.of(key, kind.type().variable));
+            warnings.add(
+                ChangeCode.GAUGE_WITHOUT_READINGS.of(
+                    key, new Argument.Variable(kind.type().variable)));
           }
         });
   }

@@ -35,7 +35,11 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Wording;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Noticed;
 import org.mesohub.observation.rules.EditCheck;
+import org.mesohub.observation.rules.EditNames;
 import org.mesohub.observation.rules.Target;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
@@ -146,7 +150,7 @@ public final class EstimateCells {
     try {
       EditCheck.check(rule, cell.column);
     } catch (IllegalArgumentException e) {
-      throw invalid(edit.station() + ": " + e.getMessage());
+      throw invalid(ChangeCode.AT_STATION.of(edit.station(), Noticed.orPlain(e)));
     }
     return edit.with(rule).repeated(Change.Estimate.rowAt(cell.time));
   }
@@ -172,8 +176,7 @@ public final class EstimateCells {
               && partial.isEmpty()
               && named.target.intervalSeconds() == Target.ANY) {
             throw invalid(
-                "%s has no values of %s within a day; give a date, or name the interval as in %2$s/3600s"
-                    .formatted(named.station, named.target));
+                ChangeCode.ESTIMATE_NEEDS_DAY.of(named.station, EditNames.variable(named.target)));
           }
           Cell like =
               only(
@@ -183,11 +186,10 @@ public final class EstimateCells {
           long interval = like.column.intervalSeconds() * SECOND;
           if (interval > 0 && (time - like.time) % interval != 0) {
             throw invalid(
-                "%s has no value of %s that ends at that time; give the end of one of its intervals of %s"
-                    .formatted(
-                        named.station,
-                        named.target,
-                        Wording.interval(like.column.intervalSeconds())));
+                ChangeCode.ESTIMATE_BETWEEN_ROWS.of(
+                    named.station,
+                    EditNames.variable(named.target),
+                    Wording.interval(like.column.intervalSeconds())));
           }
           return added(named.station, new Cell(like.column, time, null));
         });
@@ -254,12 +256,11 @@ public final class EstimateCells {
 
   /** The first of some cells, which must all have the same name. */
   private static Cell only(Named named, List<Cell> cells, Function<Column, Target> name) {
-    List<String> names =
-        cells.stream().map(cell -> name.apply(cell.column).toString()).distinct().toList();
+    List<Argument> names =
+        cells.stream().map(cell -> EditNames.variable(name.apply(cell.column))).distinct().toList();
     if (names.size() > 1) {
       throw invalid(
-          "%s has several series of %s; estimate one of %s"
-              .formatted(named.station, named.target, String.join(", ", names)));
+          ChangeCode.SEVERAL_SERIES.of(named.station, EditNames.variable(named.target), names));
     }
     return cells.get(0);
   }

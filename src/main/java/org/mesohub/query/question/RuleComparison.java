@@ -32,7 +32,9 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.notice.Argument;
 import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.Noticed;
 import org.mesohub.observation.rules.EditCheck;
+import org.mesohub.observation.rules.EditNames;
 import org.mesohub.observation.rules.Overlaps;
 import org.mesohub.observation.rules.RulePeriod;
 import org.mesohub.observation.rules.Target;
@@ -50,6 +52,8 @@ record RuleComparison(
     ReadContext context, List<Edit> rules, boolean hasPeers, Set<Notice> warnings) {
   /** In a longer request, flags of dictionary variables are not compared with the columns. */
   private static final int COMPARED_FLAGS_MAX = 16;
+
+  private static final int COLUMNS_MAX = 20;
 
   /**
    * Fails as INVALID for a rule that cannot apply. Appends to {@link #rules} those for copies of
@@ -118,9 +122,9 @@ record RuleComparison(
           return !names.isEmpty()
               && warnings.add(
                   code.of(
-                      new Argument.Variable(Target.of((Change.Rule) edit.change()).toString()),
+                      EditNames.variable(Target.of((Change.Rule) edit.change())),
                       edit.station(),
-                      "%.500s".formatted(String.join(", ", names))));
+                      names.stream().limit(COLUMNS_MAX).map(Argument.Variable::new).toList()));
         });
   }
 
@@ -184,7 +188,7 @@ record RuleComparison(
     if (stems.size() > 1 && !unitOfStatistics(target).isEmpty()) {
       warnings.add(
           ChangeCode.RULE_INCLUDES_STATISTICS.of(
-              new Argument.Variable(target.toString()),
+              EditNames.variable(target),
               edit.station(),
               "%.500s".formatted(String.join(", ", stems))));
     }
@@ -215,8 +219,8 @@ record RuleComparison(
           check(added, Target.of((Change.Rule) added.change()), stored);
         } catch (ApiException unfit) {
           warnings.add(
-              Notice.warning(
-                  "the copy %s is not covered: %s".formatted(copy.variable(), unfit.getMessage())));
+              ChangeCode.RULE_OMITS_COPY.of(
+                  new Argument.Variable(copy.variable()), Noticed.orPlain(unfit)));
           return;
         }
         rules.add(added);
@@ -284,8 +288,8 @@ record RuleComparison(
                 .filter(one -> one.change() instanceof Change.Adjust && Overlaps.exist(edit, one))
                 .map(one -> Overlaps.warning(edit, one))
                 .toList())
-        .otherwise(failure -> List.of(PeerRules.notCompared(failure)))
-        .map(texts -> warnings.addAll(texts.stream().map(Notice::warning).toList()));
+        .otherwise(failure -> List.of(Notice.warning(PeerRules.notCompared(failure))))
+        .map(warnings::addAll);
   }
 
   private static void check(Edit edit, Target target, List<Column> stored) {
@@ -297,23 +301,20 @@ record RuleComparison(
     if (!(edit.change() instanceof Change.Adjust adjust) || name.equals(Target.ALL)) {
       return;
     }
-    List<String> instruments =
+    List<Argument> instruments =
         covered.stream()
             .filter(column -> column.variable().equals(name))
-            .map(column -> Target.ofInstrument(column).toString())
+            .map(column -> EditNames.variable(Target.ofInstrument(column)))
             .distinct()
             .toList();
     if (instruments.size() > 1) {
       throw invalid(
-          ChangeCode.SEVERAL_SENSORS.of(
-              edit.station(),
-              new Argument.Variable(name),
-              instruments.stream().map(Argument.Variable::new).toList()));
+          ChangeCode.SEVERAL_SENSORS.of(edit.station(), new Argument.Variable(name), instruments));
     }
     try {
       covered.forEach(column -> EditCheck.check(adjust, column));
     } catch (IllegalArgumentException e) {
-      throw invalid(edit.station() + ": " + e.getMessage());
+      throw invalid(ChangeCode.AT_STATION.of(edit.station(), Noticed.orPlain(e)));
     }
   }
 
@@ -345,8 +346,7 @@ record RuleComparison(
               held.getOrDefault(edit.station(), Set.of()).stream().anyMatch(target::covers);
           if (!(holds && hasReports && edit.change() instanceof Change.Flag)) {
             warnings.add(
-                ChangeCode.RULE_WITHOUT_VALUES.of(
-                    edit.station(), new Argument.Variable(target.toString())));
+                ChangeCode.RULE_WITHOUT_VALUES.of(edit.station(), EditNames.variable(target)));
           }
           return warnings;
         });

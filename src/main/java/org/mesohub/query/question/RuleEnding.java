@@ -60,7 +60,7 @@ public record RuleEnding(String id, long timeMicros) {
   private static void requireNoRepeat(Edit edit, List<Edit> all) {
     if (edit.change() instanceof Change.Adjust
         && all.stream().anyMatch(other -> !other.equals(edit) && Overlaps.countOnce(edit, other))) {
-      throw invalid(Overlaps.name(edit) + " was entered twice; withdraw one of the two first");
+      throw invalid(ChangeCode.RULE_ENTERED_TWICE.of(Overlaps.name(edit)));
     }
   }
 }

@@ -29,7 +29,8 @@ class StatusPageDataTest {
         new Seen(paused, 5, 0, List.of(), Set.of(), false),
         null,
         null,
-        null);
+        null,
+        false);
   }
 
   @Test

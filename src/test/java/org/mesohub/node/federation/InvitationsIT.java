@@ -121,6 +121,11 @@ class InvitationsIT {
     eventually(
         "lab knows why",
         () -> assertThat(run(lab, "peer status")).contains("it has removed this cluster"));
+    eventually(
+        "lab's pages know why",
+        () ->
+            assertThat(run(lab, "peer status --json"))
+                .containsPattern("(?i)has_?removed_?this_?cluster\" ?: ?true"));
     refused(lab, "get --network uni@hub");
   }
 

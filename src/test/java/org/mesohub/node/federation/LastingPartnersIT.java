@@ -323,6 +323,8 @@ class LastingPartnersIT {
         () ->
             assertThat(all.run("hub", "peer status --token root-token"))
                 .contains("lab has removed this cluster"));
+    assertThat(all.run("hub", "peer status --json --token root-token"))
+        .containsPattern("(?i)has_?removed_?this_?cluster\" ?: ?true");
     assertThat(all.attempt("hub", (GET + " --scope local").split(" ")).out()).doesNotContain("PIT");
     assertThat(all.run("hub", GET + " --scope local --token root-token")).contains("PIT");
   }

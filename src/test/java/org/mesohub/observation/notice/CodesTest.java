@@ -22,6 +22,7 @@ class CodesTest {
           new Argument.Unit("[degF]"),
           new Argument.Quantity(-2.5, "Cel", "air_temperature", true, "-2.5 °C"),
           new Argument.Time(-1_000_000, "1969-12-31T23:59:59Z"),
+          new Argument.Reworded("flag x7", Notice.note("the flag of wind")),
           Argument.of(List.of("a", 2)),
           Argument.of(FindingCode.JUMP.of(Notice.note("low"), 3)));
 

@@ -167,6 +167,25 @@ class RuleMachineTest {
         .collect(Collectors.joining(" ", message.getState() + " ", ""));
   }
 
+  @Test
+  void a_new_rule_reports_only_the_frost_that_still_lasts() {
+    var world = new World(FROST);
+    world.upload("A", 50, -10, 50, -10, 50, -10);
+    world.upload("B", 50, -10, 50);
+
+    assertThat(world.drain()).containsExactly("firing A");
+  }
+
+  @Test
+  void a_changed_threshold_reports_nothing_that_has_ended() {
+    var world = new World("when: air_temperature < -5 Cel");
+    world.upload("A", 50, -10, 50);
+    assertThat(world.drain()).isEmpty();
+    world.rule = Rules.of(FROST);
+
+    assertThat(world.drain()).isEmpty();
+  }
+
   private static ObservationBatch batch(StationKey key, Map<Long, Integer> series) {
     int size = series.size();
     var states = new byte[size];
@@ -559,6 +578,8 @@ class RuleMachineTest {
   @Test
   void a_ledger_without_progress_repeats_no_episode() {
     var world = new World(FROST);
+    world.put("A", 15 * MINUTE, 50);
+    world.settle();
     world.upload("A", 50, -50, 50);
     assertThat(world.drain()).hasSize(2);
     world.ledger = AlertLedger.of(world.ledger.toProto().toBuilder().clearProgress().build());

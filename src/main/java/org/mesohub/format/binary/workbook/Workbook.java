@@ -24,6 +24,7 @@ import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.ZipArchive;
 import org.mesohub.format.binary.workbook.Book.Sheet;
 import org.mesohub.format.read.ForwardingSink;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.PutCode;
 
 /**
@@ -96,9 +97,9 @@ public final class Workbook {
     sink.applied(ReadOption.SHEET);
     List<Sheet> hidden =
         wanted.isEmpty() ? book.sheets.stream().filter(Sheet::hidden).toList() : List.of();
-    String skipped =
-        "skipped the hidden %s %s; --sheet NAME reads one"
-            .formatted(hidden.size() == 1 ? "sheet" : "sheets", SheetNames.list(hidden));
+    Notice skipped =
+        PutCode.HIDDEN_SHEETS_SKIPPED.of(
+            hidden.size() == 1 ? "sheet" : "sheets", SheetNames.list(hidden));
     if (!delivered && (!refusals.isEmpty() || sheets.format().isEmpty())) {
       String reason =
           refusals.isEmpty()
@@ -107,7 +108,7 @@ public final class Workbook {
                   .limit(REFUSALS_SHOWN_MAX)
                   .map(Throwable::getMessage)
                   .collect(Collectors.joining("\n"));
-      String message = hidden.isEmpty() ? reason : skipped + "\n" + reason;
+      String message = hidden.isEmpty() ? reason : skipped.text() + "\n" + reason;
       // Notes raise fewer questions than a table does.
       throw refusals.values().stream()
           .max(Comparator.comparingInt(one -> one.questions().size()))

@@ -10,10 +10,12 @@ import org.mesohub.Internal;
 import org.mesohub.http.wire.Params;
 import org.mesohub.http.wire.Site;
 import org.mesohub.observation.DisplayUnits;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.UnitSystem;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.rules.Target;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
@@ -37,6 +39,11 @@ public record FieldRequest(
     DisplayUnits displayUnits) {
   private static final Set<String> NAMES =
       Set.of("variable", "network", "time", "within", "units", "scope", "partial", "token");
+
+  /**
+   * As a variable: precipitation, at the latest time of any gauge, also of one that is a counter.
+   */
+  private static final String RAIN_GAUGES = "(rain gauges)";
 
   private static final int WITHIN_DEFAULT = 90;
   private static final int WITHIN_MAX = 24 * 60;
@@ -62,10 +69,19 @@ public record FieldRequest(
         variable,
         params.has("time")
             ? instant(params, "time")
-            : newest(shown(inNetwork(sites, params.get("network")), variable), nowMicros),
+            : newest(
+                shown(inNetwork(sites, params.get("network")), deciding(params, variable)),
+                nowMicros),
         within(params),
         units.system(),
         units);
+  }
+
+  /** The variables whose stations decide which time is the latest. */
+  private static List<String> deciding(Params params, String variable) {
+    return params.get("variable").equals(RAIN_GAUGES)
+        ? new Target(variable, null, Target.ANY, Target.ANY).variables()
+        : List.of(variable);
   }
 
   /**
@@ -92,6 +108,9 @@ public record FieldRequest(
   /** A stored variable of exactly that name comes before a common name. */
   private static String variable(Params params, List<Site> sites) {
     String name = params.has("variable") ? params.get("variable") : "air_temperature";
+    if (name.equals(RAIN_GAUGES)) {
+      return PlainNames.PRECIPITATION;
+    }
     String meant = VariableNames.common(name).stream().findFirst().orElse(name);
     String id =
         sites.stream().anyMatch(site -> site.variables().contains(name))
@@ -151,13 +170,15 @@ public record FieldRequest(
   }
 
   /** Those that can have a value on the map; all when none can. */
-  private static List<Site> shown(List<Site> sites, String variable) {
+  private static List<Site> shown(List<Site> sites, List<String> variables) {
     var available = new FieldVariables();
     List<Site> shown =
         sites.stream()
             .filter(Site::hasPosition)
             .filter(site ->
-                site.variables().contains(variable) || available.of(site).contains(variable))
+                variables.stream()
+                    .anyMatch(
+                        id -> site.variables().contains(id) || available.of(site).contains(id)))
             .toList();
     return shown.isEmpty() ? sites : shown;
   }

@@ -1,6 +1,7 @@
 package org.mesohub.input.ingest.buffer;
 
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -22,10 +23,17 @@ import org.mesohub.proto.internal.v1.TableReading;
  * earlier readings ended. One thread at a time.
  */
 public final class Fingerprint {
+  /** The stations that the journal names for a file. */
+  private static final int STATIONS_MAX = 5;
+
   private final CRC32C content = new CRC32C();
   private final Set<String> columns = new HashSet<>();
   private final NavigableMap<Long, Long> contentByBytes = new TreeMap<>();
   private final NavigableMap<Long, Long> readingByRows = new TreeMap<>();
+
+  /** The first ids, and one more if there are further ones. */
+  private final Set<String> stations = new LinkedHashSet<>();
+
   private long bytes;
   private long rows;
   private long reading;
@@ -90,6 +98,11 @@ public final class Fingerprint {
   }
 
   void add(ObservationBatch batch) {
+    for (int row = 0; row < batch.rows() && stations.size() <= STATIONS_MAX; row++) {
+      if (row == 0 || batch.station()[row] != batch.station()[row - 1]) {
+        stations.add(batch.stationAt(row).station());
+      }
+    }
     TableOutline table = outline;
     if (table == null) {
       return;
@@ -133,6 +146,9 @@ public final class Fingerprint {
     var record = TableReading.newBuilder().setNameHash(nameHash(put, put.defaultNetwork()));
     if (put.hints().settings().contextBytes() == 0) {
       record.setBytes(bytes).setContentHash(content.getValue());
+      record
+          .addAllStations(stations.stream().limit(STATIONS_MAX).toList())
+          .setHasMoreStations(stations.size() > STATIONS_MAX);
       if (outline != null && !columns.isEmpty()) {
         record.setRows(rows).setReadingHash(reading);
         outline.addTo(record, put.hints().zone());

@@ -20,6 +20,8 @@ import org.mesohub.Internal;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.storage.scan.Selection;
 
 /**
@@ -94,7 +96,7 @@ public final class StationSpellings {
 
   /** Warns of each new id that differs only by case from a known one, or one of the same put. */
   synchronized void checkCase(
-      Collection<StationKey> keys, boolean isDryRun, Consumer<String> warn) {
+      Collection<StationKey> keys, boolean isDryRun, Consumer<Notice> warn) {
     if (known.size() > 2 * KEYS_MAX) {
       known.clear();
       listedCount = 0;
@@ -113,10 +115,7 @@ public final class StationSpellings {
                   && other.network().equals(key.network())
                   && other.station().equalsIgnoreCase(key.station()))
           .findFirst()
-          .ifPresent(other ->
-              warn.accept(
-                  "station '%s' differs from '%s' only by case, and is stored separately; if they are one station, join them with 'mesohub station rename'"
-                      .formatted(key, other)));
+          .ifPresent(other -> warn.accept(ChangeCode.STATION_DIFFERS_BY_CASE.of(key, other)));
     }
     if (isDryRun) {
       added.forEach(known::remove);

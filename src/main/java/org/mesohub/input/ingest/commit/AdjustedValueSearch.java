@@ -20,8 +20,6 @@ import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
-import org.mesohub.observation.notice.Notice;
-import org.mesohub.observation.notice.PutCode;
 import org.mesohub.observation.rules.Overlaps;
 import org.mesohub.observation.rules.RuleCoverage;
 import org.mesohub.observation.rules.Rules;
@@ -110,7 +108,7 @@ final class AdjustedValueSearch {
         Edit edit = covered.get(RowKey.of(rows, row));
         if (edit != null && tallies[putOf[row]].adjusted().caution() == null) {
           tallies[putOf[row]] =
-              tallies[putOf[row]].plus(new AdjustedValues(0, 0, "", caution(edit)));
+              tallies[putOf[row]].plus(new AdjustedValues(0, 0, "", Overlaps.putWarning(edit)));
         }
       }
     }
@@ -258,11 +256,5 @@ final class AdjustedValueSearch {
             cells.column().variable(),
             rows.stationAt(row),
             Instant.ofEpochMilli(rows.timeMicros()[row] / 1_000));
-  }
-
-  private static Notice caution(Edit edit) {
-    return edit.change() instanceof Change.Adjust
-        ? PutCode.ADJUSTMENT_APPLIES.of(Overlaps.name(edit))
-        : Notice.warning(Overlaps.putWarning(edit));
   }
 }

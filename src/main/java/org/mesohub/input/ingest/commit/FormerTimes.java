@@ -17,7 +17,9 @@ import org.mesohub.input.ingest.buffer.Fingerprint;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Wording;
+import org.mesohub.observation.notice.Argument;
 import org.mesohub.observation.notice.PutCode;
+import org.mesohub.observation.rules.EditNames;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.Shift;
 import org.mesohub.observation.station.Shifts;
@@ -256,7 +258,7 @@ final class FormerTimes {
   void report(PutTally[] tallies) {
     for (Evidence one : evidence.values()) {
       PutTally tally = tallies[one.put].plus(new PutCounts(0, one.repeated, 0), 0);
-      String id = one.shift.edit().id();
+      Argument id = EditNames.byId(one.shift.edit());
       String amount = one.shift.amount();
       if (one.repeated > 0) {
         tally = tally.with(PutCode.FORMER_TIMES_REPEATED.of(rows(one.repeated), amount, id));

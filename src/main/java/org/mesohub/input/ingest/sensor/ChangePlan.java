@@ -21,12 +21,15 @@ import org.mesohub.format.SensorRecord.Basis;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.Noticed;
 import org.mesohub.proto.v1.SetSensorsRequest;
 
 /** Finds the headings and fields that a request names, and their new meanings. */
 final class ChangePlan {
   final List<Correction> corrections = new ArrayList<>();
-  final List<String> warnings = new ArrayList<>();
+  final List<Notice> warnings = new ArrayList<>();
 
   /** The columns that another heading of another table has too. */
   final Set<Column> shared = new HashSet<>();
@@ -77,8 +80,7 @@ final class ChangePlan {
       if (!table.isEmpty()) {
         throw new ApiException(
             ApiException.Reason.NOT_FOUND,
-            "table %.64s has no heading '%.64s'; see 'mesohub sensors list'"
-                .formatted(table, name));
+            ChangeCode.UNKNOWN_HEADING.of("%.64s".formatted(table), "%.64s".formatted(name)));
       }
       return List.of(field(name));
     }
@@ -136,7 +138,7 @@ final class ChangePlan {
     if (usual.isEmpty() || name.length() > 256 || name.matches("(?s)\\$.*|.*[*?|\\p{Cntrl}].*")) {
       throw new ApiException(
           ApiException.Reason.NOT_FOUND,
-          "there is no sensor '%.64s'; see 'mesohub sensors list'".formatted(name));
+          ChangeCode.UNKNOWN_SENSOR.of(ColumnText.sensor("%.64s".formatted(name))));
     }
     Column former =
         Stream.concat(
@@ -153,9 +155,7 @@ final class ChangePlan {
             .orElse(null);
     if (former == null) {
       former = usual.get(0);
-      warnings.add(
-          "no stored values are known to be of '%s'; check its spelling with 'mesohub sensors list'"
-              .formatted(name));
+      warnings.add(ChangeCode.SENSOR_WITHOUT_VALUES.of(ColumnText.sensor(name)));
     }
     var sensor =
         SensorRecord.of(
@@ -196,7 +196,7 @@ final class ChangePlan {
       }
     } catch (IllegalArgumentException e) {
       throw ApiException.invalid(
-          "the meaning of '%s': %s".formatted(present.heading(), e.getMessage()));
+          ChangeCode.INVALID_MEANING.of(ColumnText.sensor(present.heading()), Noticed.orPlain(e)));
     }
   }
 
@@ -262,20 +262,19 @@ final class ChangePlan {
           && taken != null
           && column.withUnit("").equals(taken.withUnit(""))) {
         throw ApiException.invalid(
-            "'%s' and '%s' would both be %s; change both at once, or add a height or a sensor number, as in %s"
-                .formatted(
-                    next.heading(),
-                    other.heading(),
-                    ColumnText.everyday(column),
-                    ColumnText.label(column.withSensor(column.sensor() + 1).withInterval(0))));
+            ChangeCode.SENSORS_WOULD_BE_EQUAL.of(
+                ColumnText.sensor(next.heading()),
+                ColumnText.sensor(other.heading()),
+                ColumnText.everyday(column),
+                ColumnText.label(column.withSensor(column.sensor() + 1).withInterval(0))));
       }
       if (other.equals(row.sensor())
           && taken != null
           && before.stream().anyMatch(one -> taken.equals(one.column()))) {
         if (other.hasHeadingOf(next)) {
           warnings.add(
-              "'%s' of another table is stored in the same column as '%s', so its values move too; limit the period or the source"
-                  .formatted(other.heading(), next.heading()));
+              ChangeCode.COLUMN_IS_SHARED.of(
+                  ColumnText.sensor(other.heading()), ColumnText.sensor(next.heading())));
         } else {
           shared.add(taken);
         }

@@ -15,7 +15,11 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.Noticed;
 import org.mesohub.observation.rules.EditCheck;
+import org.mesohub.observation.rules.EditNames;
 import org.mesohub.observation.rules.Target;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
@@ -24,7 +28,7 @@ import org.mesohub.storage.catalog.CatalogueState;
 /** The edits by which flags and adjustments follow values that move to other columns. */
 final class FollowingRules {
   final List<Edit> edits = new ArrayList<>();
-  final Set<String> warnings = new LinkedHashSet<>();
+  final Set<Notice> warnings = new LinkedHashSet<>();
   int count;
 
   /**
@@ -82,16 +86,12 @@ final class FollowingRules {
           .filter(rest -> !rest.isEmpty())
           .forEach(rest -> edits.add(edit.of(station).repeated(rest)));
     } else if (coversOthers) {
-      warnings.add(
-          "%s %s of %s (%s) also applies to the moved values; withdraw it if it should not"
-              .formatted(rule.noun(), edit.id(), station, rule.effect(edit.period())));
+      warnings.add(ChangeCode.RULE_COVERS_MOVED_VALUES.of(EditNames.withEffect(edit, station)));
     }
     copies.forEach(
         copy -> edits.add(edit.of(station).with(copy).repeated(edit.period().intersect(period))));
     if (rule instanceof Change.Estimate && !copies.isEmpty()) {
-      warnings.add(
-          "estimate %s of %s (%s) follows only a stored value; if it filled a gap, enter it again"
-              .formatted(edit.id(), station, rule.effect(edit.period())));
+      warnings.add(ChangeCode.ESTIMATE_FOLLOWS_VALUE.of(EditNames.withEffect(edit, station)));
     }
     count += copies.isEmpty() ? 0 : 1;
   }
@@ -116,8 +116,7 @@ final class FollowingRules {
       return copy.of(variable);
     } catch (IllegalArgumentException e) {
       throw ApiException.invalid(
-          "adjustment %s cannot follow its values: %s; nothing was changed: withdraw it first"
-              .formatted(edit.id(), e.getMessage()));
+          ChangeCode.ADJUSTMENT_CANNOT_FOLLOW.of(EditNames.byId(edit), Noticed.orPlain(e)));
     }
   }
 }

@@ -25,6 +25,8 @@ import org.mesohub.storage.segment.Origin;
  * Blocks.
  */
 record RestoredValues(SensorStore store, ValueCorrector corrector, Supplier<String> putIds) {
+  static final String SOURCE = ValueCorrector.SOURCE + " after commit ";
+
   /**
    * A heading that a correction has changed.
    *
@@ -34,7 +36,7 @@ record RestoredValues(SensorStore store, ValueCorrector corrector, Supplier<Stri
 
   /** The name in the journal of the corrections that follow a revert. */
   static String source(long revert) {
-    return ValueCorrector.SOURCE + " after commit " + revert;
+    return SOURCE + revert;
   }
 
   /**

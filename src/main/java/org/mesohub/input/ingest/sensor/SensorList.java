@@ -213,6 +213,7 @@ record SensorList(
             .setNetwork(network)
             .setStation(row.owner)
             .setName(sensor.heading())
+            .setTitle(ColumnText.title(sensor.heading()))
             .setTable(row.table == null || row.table.isField() ? "" : row.table.id())
             .setMeaning(
                 ColumnText.everyday(column) + (holds(column) ? ", sent when it changes" : ""))

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -31,6 +32,8 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.v1.ForgetSensorsRequest;
 import org.mesohub.proto.v1.ListSensorsRequest;
@@ -127,8 +130,7 @@ public final class SensorService implements Sensors {
     if (homes.isEmpty()) {
       throw new ApiException(
           ApiException.Reason.NOT_FOUND,
-          "this cluster has no values of station '%.64s'; see 'mesohub stations', or ask the partner that owns it"
-              .formatted(station));
+          ChangeCode.STATION_WITHOUT_VALUES.of("%.64s".formatted(station)));
     }
     String home = homes.get(0);
     var shown = new TreeMap<>(values.of(home));
@@ -250,7 +252,7 @@ public final class SensorService implements Sensors {
     forEachTable(job, "", store::check);
     try {
       ValueCorrector.Result result = corrector.preview(job, request.getApply());
-      String collision = result.collision();
+      Notice collision = result.collision();
       if (collision != null && request.getApply()) {
         throw ValueCorrector.refusal(collision);
       }
@@ -260,7 +262,7 @@ public final class SensorService implements Sensors {
                   : store(job, request.getApply(), result, principal))
               .toBuilder();
       if (collision != null) {
-        response.addWarnings("the stored values cannot move: " + collision);
+        ValueCorrector.warn(response, List.of(ChangeCode.VALUES_CANNOT_MOVE.of(collision)));
       }
       plan.corrections.forEach(one ->
           response.addSensors(
@@ -269,7 +271,7 @@ public final class SensorService implements Sensors {
                   .toBuilder()
                   .clearValues()
                   .clearLatest()));
-      return response.addAllWarnings(new LinkedHashSet<>(plan.warnings)).build();
+      return ValueCorrector.warn(response, new LinkedHashSet<>(plan.warnings)).build();
     } catch (ArithmeticException e) {
       throw ApiException.invalid(e.getMessage() + "; nothing was changed: choose another factor");
     }
@@ -377,6 +379,11 @@ public final class SensorService implements Sensors {
               : "the station has no such record of its own; forget the network's, or give the station another with 'mesohub sensors set'");
     }
     return forgotten;
+  }
+
+  /** What the correction with the id of a put has changed; empty if its records are gone. */
+  public Optional<Commits.Subject> corrected(String putId) {
+    return CorrectedSensors.of(store, putId);
   }
 
   /**

@@ -16,6 +16,8 @@ import org.mesohub.observation.Meanings;
 import org.mesohub.observation.Sensitivity;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.storage.segment.Origin;
 
 /**
@@ -46,8 +48,8 @@ final class StationCorrection {
 
   /** Why a value stays. */
   enum Stay implements Outcome {
-    IS_RIGHT(""),
-    IS_UNRELATED(""),
+    IS_RIGHT,
+    IS_UNRELATED,
     OTHER_HEADING(
         "were read under another heading, and stay; if they are wrong too, correct that heading"),
     SENDER("come from a console or InfluxDB lines, and stay; correct their field"),
@@ -55,15 +57,23 @@ final class StationCorrection {
         "were put with a factor of their own, and stay; if that is wrong, put their files again"),
     UNKNOWN_FACTOR(
         "were stored without their factor, as by release 0.5.0, and stay; if they are wrong, put their files again"),
-    UNKNOWN_HEADING(
-        "were stored without their heading, as by release 0.5.0, and stay because another table has their column too; name their files with --source"),
+    UNKNOWN_HEADING(ChangeCode.STORED_WITHOUT_HEADING.of()),
     COPY("are copies from another cluster, and stay; correct them there"),
     TEXT("stay, because text and numbers cannot become each other; put their files again");
 
-    /** The warning about such values; empty for none. */
-    final String doubt;
+    /** The warning about such values; null for none. */
+    @SuppressWarnings("ImmutableEnumChecker") // a notice is immutable
+    final @Nullable Notice doubt;
+
+    Stay() {
+      this.doubt = null;
+    }
 
     Stay(String doubt) {
+      this(Notice.warning(doubt));
+    }
+
+    Stay(Notice doubt) {
       this.doubt = doubt;
     }
   }

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.sensor;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.input.ingest.Committer;
 import org.mesohub.input.ingest.FinalPeriods;
 import org.mesohub.input.ingest.Leases;
@@ -24,6 +26,8 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.station.Renames;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.CommitRows;
@@ -80,7 +84,7 @@ public record ValueCorrector(
    * @param collision the first value that would replace another; null for none
    * @param basis the last commit that was read
    */
-  record Result(SetSensorsResponse response, @Nullable String collision, long basis) {}
+  record Result(SetSensorsResponse response, @Nullable Notice collision, long basis) {}
 
   Result preview(Job job) {
     return preview(job, false);
@@ -105,10 +109,15 @@ public record ValueCorrector(
   }
 
   /** The refusal of a correction that would lose values. */
-  static ApiException refusal(String collision) {
-    return ApiException.invalid(
-        collision
-            + "; nothing was changed: change that column in the same command, choose another sensor as in air_temperature[Cel]#1, or limit the period");
+  static ApiException refusal(Notice collision) {
+    return ApiException.invalid(ChangeCode.VALUES_WOULD_COLLIDE.of(collision));
+  }
+
+  static SetSensorsResponse.Builder warn(
+      SetSensorsResponse.Builder response, Collection<Notice> warnings) {
+    return response
+        .addAllWarnings(Notice.texts(warnings))
+        .addAllTypedNotices(NoticeCodec.write(warnings));
   }
 
   Result apply(Job job, String putId, String principal) {
@@ -216,14 +225,11 @@ public record ValueCorrector(
 
   private static Result result(
       CatalogueState basis, ValueMove move, FollowingRules rules, long commit) {
-    var response =
-        SetSensorsResponse.newBuilder()
-            .setCommit(commit)
-            .setRules(rules.count)
-            .addAllWarnings(rules.warnings);
+    var response = SetSensorsResponse.newBuilder().setCommit(commit).setRules(rules.count);
+    warn(response, rules.warnings);
     move.moved.values().forEach(one -> response.addMoves(one.summary));
-    move.doubts.forEach((cause, count) ->
-        response.addWarnings("%d of the stored values %s".formatted(count, cause)));
+    move.doubts.forEach(
+        (cause, count) -> warn(response, List.of(ChangeCode.SOME_STORED_VALUES.of(count, cause))));
     return new Result(response.build(), move.collision, basis.commit());
   }
 
@@ -232,5 +238,11 @@ public record ValueCorrector(
     return record.getKind() == CommitRecord.Kind.REPLACE
         && record.getPutsCount() == 1
         && record.getSource().equals(SOURCE);
+  }
+
+  /** Whether a commit has given values the meanings that are in force after a revert. */
+  public static boolean followsRevert(CommitRecord record) {
+    return record.getKind() == CommitRecord.Kind.REPLACE
+        && record.getSource().startsWith(RestoredValues.SOURCE);
   }
 }

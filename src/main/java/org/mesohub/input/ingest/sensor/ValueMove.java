@@ -28,10 +28,12 @@ import org.mesohub.observation.Decimal;
 import org.mesohub.observation.Meanings;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.station.Renames;
 import org.mesohub.proto.v1.SetSensorsResponse;
 import org.mesohub.storage.segment.Origin;
@@ -75,10 +77,10 @@ final class ValueMove {
   final Map<StationKey, Set<Column>> remaining = new HashMap<>();
 
   /** By their cause, the values that stay where they are, or that need a look. */
-  final Map<String, Long> doubts = new LinkedHashMap<>();
+  final Map<Notice, Long> doubts = new LinkedHashMap<>();
 
   /** The first value that would replace another; null for none. */
-  @Nullable String collision;
+  @Nullable Notice collision;
 
   private final ValueCorrector.Job job;
   private final Renames renames;
@@ -185,7 +187,7 @@ final class ValueMove {
                     CustomNames.of(move.heading()), column.intervalSeconds(), column.unit())));
       } else {
         others.add(column);
-        if (outcome instanceof Stay stay && !stay.doubt.isEmpty()) {
+        if (outcome instanceof Stay stay && stay.doubt != null) {
           doubts.merge(stay.doubt, 1L, Long::sum);
         }
       }
@@ -269,11 +271,10 @@ final class ValueMove {
     if (collision == null
         && (!written.add(to.withUnit("")) || isTaken(shown, key, to, value, leaving))) {
       collision =
-          "%s already has another value of %s at %s"
-              .formatted(
-                  current,
-                  ColumnText.everyday(to.withUnit("")),
-                  Timestamps.format(shown.key(key).timeMicros()));
+          ChangeCode.VALUE_EXISTS.of(
+              current,
+              ColumnText.everyday(to.withUnit("")),
+              new Argument.Time(shown.key(key).timeMicros()));
     }
   }
 
@@ -310,7 +311,9 @@ final class ValueMove {
     double value = number.toDouble();
     if (VariableDictionary.range(to).filter(range -> !range.contains(value)).isPresent()) {
       doubts.merge(
-          "are impossible as " + ColumnText.everyday(to) + "; check the unit", 1L, Long::sum);
+          Notice.warning("are impossible as " + ColumnText.everyday(to) + "; check the unit"),
+          1L,
+          Long::sum);
     }
     if (to.kind() == ValueKind.DECIMAL) {
       rows.decimal(slot, number.unscaled(), number.state());

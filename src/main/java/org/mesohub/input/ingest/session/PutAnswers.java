@@ -210,8 +210,10 @@ public final class PutAnswers {
     if (!wasAsked && options.answering().given().containsKey(List.of())) {
       findings =
           findings.with(
-              Notice.warning(
-                  "--column and --units were not applied, because the format or the mapping defines the columns; correct stored values with 'mesohub sensors set'"));
+              PutCode.ANSWERS_NOT_APPLIED
+                  .of()
+                  .forCommands(
+                      "--column and --units were not applied, because the format or the mapping defines the columns; correct stored values with 'mesohub sensors set'"));
     }
     for (TableSensors table : collector.sensors()) {
       TableRecall recall = recalls.get(table.table());
@@ -332,12 +334,14 @@ public final class PutAnswers {
       findings = findings.with(PutCode.ANSWER_REPLACED.of(id, String.join("' and '", replaced)));
     }
     return findings.with(
-        Notice.note(
-            "remembered for table %s of network '%s'%s; 'mesohub sensors list' shows it"
-                .formatted(
-                    id,
-                    table.network,
-                    zones.isEmpty() ? "" : "; the zone only with --station " + station)));
+        PutCode.ANSWERS_REMEMBERED
+            .of(table.network)
+            .forCommands(
+                "remembered for table %s of network '%s'%s; 'mesohub sensors list' shows it"
+                    .formatted(
+                        id,
+                        table.network,
+                        zones.isEmpty() ? "" : "; the zone only with --station " + station)));
   }
 
   /** The lines for a column of which the put gave only the unit. */

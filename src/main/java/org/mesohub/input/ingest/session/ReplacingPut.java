@@ -39,6 +39,8 @@ public record ReplacingPut(
     FileNames names,
     Committer committer,
     Executor workers) {
+  private static final String REFUSAL = "nothing was stored or removed: --replace ";
+
   /** Attempts that run concurrently with other commits, before falling back to excluding them. */
   private static final int CONCURRENT_ATTEMPTS = 3;
 
@@ -116,13 +118,18 @@ public record ReplacingPut(
     if (rows.rows() == 0 && info.rejected() > 0) {
       throw refusal(
           "would remove all rows of the source, because no row of the input can be read; put it"
-              + " with --dry-run and without --replace to see why");
+              + " with --dry-run and without --replace to see why",
+          PutCode.REPLACEMENT_UNREADABLE.of());
     }
   }
 
   /** The refusal of a put because of {@code --replace}. */
-  public static ApiException refusal(String why) {
-    return ApiException.invalid("nothing was stored or removed: --replace " + why);
+  public static ApiException refusal(String why, Notice notice) {
+    return ApiException.of(ApiException.Reason.INVALID, REFUSAL + why, notice);
+  }
+
+  private static ApiException refusal(String why) {
+    return ApiException.invalid(REFUSAL + why);
   }
 
   private CompletableFuture<Long> remove(PutInfo info, PutRows rows, Survey survey) {

@@ -20,7 +20,9 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.station.Shift;
 import org.mesohub.proto.internal.v1.DeleteRows;
 import org.mesohub.storage.catalog.CatalogueState;
@@ -151,17 +153,15 @@ final class RowMove {
     long time = batch.rows().timeMicros()[row];
     String cluster = batch.originAt(row).cluster();
     if (!cluster.isEmpty()) {
-      throw refusal(time, "was copied from cluster " + cluster, "shift the rows there");
+      throw refusal(ChangeCode.ROW_IS_COPY.of(new Argument.Time(time), cluster));
     }
     if (Assignment.tableDate(Assignment.tableDates(batch.rows()), row) != null) {
-      throw refusal(
-          time,
-          "is of a daily table, which has a date and no clock",
-          "shift the periods before and after it");
+      throw refusal(ChangeCode.ROW_IS_DAILY.of(new Argument.Time(time)));
     }
     long moved = time + shift.micros();
     if (moved < TimeRange.TIME_MIN_MICROS || (moved > nowMicros && moved > time)) {
-      throw refusal(time, "would move to " + Timestamps.format(moved), "check the amount");
+      throw refusal(
+          ChangeCode.ROW_WOULD_LEAVE_RANGE.of(new Argument.Time(time), new Argument.Time(moved)));
     }
   }
 
@@ -171,18 +171,15 @@ final class RowMove {
         long time = batch.rows().timeMicros()[row];
         if (movedTimes.contains(time) && !shift.period().contains(time)) {
           throw refusal(
-              time - shift.micros(),
-              "would overwrite the row of " + Timestamps.format(time),
-              "correct the period, or delete one of the two rows");
+              ChangeCode.ROW_WOULD_OVERWRITE.of(
+                  new Argument.Time(time - shift.micros()), new Argument.Time(time)));
         }
       }
     }
   }
 
-  private ApiException refusal(long time, String cause, String remedy) {
-    return ApiException.invalid(
-        "%s: the row of %s %s; nothing was changed: %s"
-            .formatted(station, Timestamps.format(time), cause, remedy));
+  private ApiException refusal(Notice cause) {
+    return ApiException.invalid(ChangeCode.AT_STATION.of(station, cause));
   }
 
   /** Hides the rows at their former times. Call it after {@link #read} has found some. */

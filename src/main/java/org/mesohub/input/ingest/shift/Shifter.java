@@ -26,11 +26,11 @@ import org.mesohub.input.ingest.station.EditWriter;
 import org.mesohub.input.ingest.station.Editor;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.Wording;
 import org.mesohub.observation.notice.Argument;
 import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.rules.EditNames;
 import org.mesohub.observation.rules.ShiftedRules;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
@@ -210,8 +210,9 @@ public record Shifter(
         return true;
       }
       throw ApiException.invalid(
-          "%s: shift %s has already moved rows of that period by %s; nothing was changed: leave its period out, or withdraw it"
-              .formatted(shift.edit().station(), earlier.edit().id(), shift.amount()));
+          ChangeCode.AT_STATION.of(
+              shift.edit().station(),
+              ChangeCode.SHIFT_REPEATED.of(EditNames.byId(earlier.edit()), shift.amount())));
     }
     return false;
   }
@@ -236,8 +237,9 @@ public record Shifter(
           && scope.isPartial()
           && plan.stream().anyMatch(one -> withdraws(one, rule))) {
         throw ApiException.invalid(
-            "%s: rule %s is older than a join, and cannot follow its rows; nothing was changed: withdraw it, shift, and enter it again"
-                .formatted(station, rule.id()));
+            ChangeCode.AT_STATION.of(
+                station,
+                ChangeCode.RULE_OLDER_THAN_JOIN.of(EditNames.as("rule " + rule.id(), rule))));
       }
     }
     return plan.stream()
@@ -245,16 +247,12 @@ public record Shifter(
         .toList();
   }
 
-  private static Argument time(long micros) {
-    return new Argument.Time(micros, Timestamps.format(micros));
-  }
-
   private static Notice summary(Shift shift, LongSummaryStatistics times, List<Edit> rules) {
     long entered = rules.stream().filter(edit -> edit.change() instanceof Change.Rule).count();
     return ChangeCode.ROWS_SHIFTED.of(
         Wording.count(times.getCount(), "row"),
-        time(times.getMin()),
-        time(times.getMin() + shift.micros()),
+        new Argument.Time(times.getMin()),
+        new Argument.Time(times.getMin() + shift.micros()),
         entered == 0
             ? ""
             : ", and enters " + Wording.count(entered, "rule") + " again for the new times");

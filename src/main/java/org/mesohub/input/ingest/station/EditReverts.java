@@ -11,6 +11,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Commits;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.Ledger;
@@ -210,6 +211,7 @@ public record EditReverts(EditWriter writer) {
   }
 
   private static ApiException refusal(Commits.Revert request, Reason reason, String why) {
-    return new ApiException(reason, "cannot revert " + request.target() + ": " + why);
+    return ApiException.of(
+        reason, "cannot revert " + request.target() + ": " + why, ChangeCode.CANNOT_REVERT.of(why));
   }
 }

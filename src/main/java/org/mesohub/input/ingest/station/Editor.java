@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -19,7 +20,9 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.Noticed;
 import org.mesohub.observation.rules.EditCheck;
+import org.mesohub.observation.rules.EditNames;
 import org.mesohub.observation.rules.Overlaps;
 import org.mesohub.observation.rules.Target;
 import org.mesohub.observation.station.Approval;
@@ -88,7 +91,7 @@ public final class Editor {
       unchanged += changes ? 0 : 1;
     }
     dropEntriesWithoutEffect();
-    IdChanges.check(writer, state, added).forEach(text -> warnings.add(Notice.warning(text)));
+    warnings.addAll(IdChanges.check(writer, state, added));
     List<Edit> all = Stream.concat(added.stream(), remarks()).toList();
     writer.requireOpen(state, all);
     withdrawn.stream()
@@ -129,9 +132,8 @@ public final class Editor {
         state.edits().rules().select(undone.period(), List.of(station), Set.of()).edits()) {
       if (!withdrawn.contains(other) && Overlaps.countOnce(undone, other)) {
         warnings.add(
-            Notice.warning(
-                "%s repeats %s, and still applies; withdraw it too if it is the same correction"
-                    .formatted(Overlaps.name(other), undone.id())));
+            ChangeCode.REPEAT_STILL_APPLIES.of(
+                Overlaps.name(other), EditNames.as(undone.id(), undone)));
       }
     }
   }
@@ -242,8 +244,7 @@ public final class Editor {
     if ((isShift || edit.change() instanceof Change.Withdraw)
         && EditReverts.goWithRows(state, edit.stamp().commit())) {
       throw ApiException.invalid(
-          "%s is part of a commit that has moved rows; nothing was changed: revert commit %d"
-              .formatted(edit.id(), edit.stamp().commit()));
+          ChangeCode.EDIT_HAS_MOVED_ROWS.of(EditNames.as(edit.id(), edit), edit.stamp().commit()));
     }
     if (isShift) {
       warnings.add(
@@ -275,7 +276,9 @@ public final class Editor {
       throw ApiException.of(
           Reason.INVALID,
           "%.140s: %s".formatted(edit.station(), cause),
-          ChangeCode.INVALID_VALUE.of(cause).at(FaultyField.of(edit, cause)));
+          ChangeCode.INVALID_VALUE
+              .of(Objects.requireNonNullElse(Noticed.of(e), cause))
+              .at(FaultyField.of(edit, cause)));
     }
   }
 
@@ -418,8 +421,8 @@ public final class Editor {
       } else if (conflict(rule, known) && target.overlaps(Target.of(known))) {
         if (replaced != null && rule instanceof Change.Adjust && i < committed) {
           throw ApiException.invalid(
-              "the public mark of adjustment %s cannot change, because it would then apply after %s; withdraw both, and enter them again in their order"
-                  .formatted(replaced.id(), other.id()));
+              ChangeCode.PUBLIC_MARK_FIXED.of(
+                  EditNames.byId(replaced), EditNames.as(other.id(), other)));
         }
         repeated &=
             rule instanceof Change.Adjust || (i < committed && pending.containsKey(content(other)));
@@ -431,7 +434,7 @@ public final class Editor {
     if (!repeated) {
       overlapping.stream()
           .limit(WARNINGS_MAX)
-          .map(other -> Notice.warning(warning(edit, other)))
+          .map(other -> warning(edit, other))
           .forEach(warnings::add);
     }
     return !repeated;
@@ -445,15 +448,9 @@ public final class Editor {
     };
   }
 
-  private static String warning(Edit edit, Edit overlapped) {
-    var known = (Change.Rule) overlapped.change();
-    return known instanceof Change.Adjust
+  private static Notice warning(Edit edit, Edit overlapped) {
+    return overlapped.change() instanceof Change.Adjust
         ? Overlaps.warning(edit, overlapped)
-        : "%s %s of %s (%s) is overridden where the periods overlap"
-            .formatted(
-                known.noun(),
-                overlapped.id(),
-                overlapped.station(),
-                known.effect(overlapped.period()));
+        : ChangeCode.RULE_OVERRIDDEN.of(EditNames.withEffect(overlapped, overlapped.station()));
   }
 }

@@ -40,6 +40,15 @@ public record FileNames(EditWriter writer) {
   /** The source of the upload page's list of zones is this, the name of the file and ".csv". */
   private static final String ZONES_SOURCE = "named in ";
 
+  /** Whether a commit has stored the names or zones of the stations of a put. */
+  public static boolean made(CommitRecord record) {
+    return record.getKind() == CommitRecord.Kind.STATIONS && isOwn(record.getSource());
+  }
+
+  private static boolean isOwn(String source) {
+    return source.startsWith(SOURCE) || source.startsWith(ZONES_SOURCE);
+  }
+
   /** Returns the number of stations that it has named. */
   public int store(Map<StationKey, String> names, String putId, String principal) {
     return writer.retrying(state -> {
@@ -153,8 +162,7 @@ public record FileNames(EditWriter writer) {
     return state.edits().batches().stream()
         .map(EditBatch::stamp)
         .filter(stamp -> stamp.cluster().isEmpty())
-        .filter(
-            stamp -> stamp.source().startsWith(SOURCE) || stamp.source().startsWith(ZONES_SOURCE))
+        .filter(stamp -> isOwn(stamp.source()))
         .toList();
   }
 

@@ -7,9 +7,11 @@ import java.util.stream.Collectors;
 import org.mesohub.api.ApiException;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.Argument;
 import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.Severity;
+import org.mesohub.observation.rules.EditNames;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.EditScope;
@@ -44,7 +46,7 @@ final class IdChanges {
   }
 
   /** Throws INVALID for a change that would join stations implicitly, and returns warnings. */
-  static List<String> check(EditWriter writer, CatalogueState state, List<Edit> added) {
+  static List<Notice> check(EditWriter writer, CatalogueState state, List<Edit> added) {
     if (added.stream()
         .map(Edit::change)
         .noneMatch(one -> one instanceof Change.Identity || one instanceof Change.Withdraw)) {
@@ -52,7 +54,7 @@ final class IdChanges {
     }
     var changes = new IdChanges(state, added);
     changes.refuseConflicts();
-    var warnings = new ArrayList<String>();
+    var warnings = new ArrayList<Notice>();
     for (Edit edit : changes.changed) {
       if (changes.after.withdrawalOf(edit) == null) {
         changes.refuseTooManyIds(edit.station());
@@ -105,7 +107,12 @@ final class IdChanges {
   }
 
   private static Notice dependency(Edit edit) {
-    return ChangeCode.LATER_EDIT_DEPENDS.of(edit.id(), edit.change().kind(), edit.station());
+    return ChangeCode.LATER_EDIT_DEPENDS.of(
+        EditNames.as(
+            "the later edit %s (%s of %s)"
+                .formatted(edit.id(), edit.change().kind(), edit.station()),
+            edit),
+        edit.id());
   }
 
   private void refuseTooManyIds(StationKey station) {
@@ -123,7 +130,7 @@ final class IdChanges {
    * Warns of the rules that a join limits to some rows, or that a withdrawal leaves at two
    * stations.
    */
-  private void addWarnings(List<String> warnings) {
+  private void addWarnings(List<Notice> warnings) {
     for (Edit edit : changed.isEmpty() ? List.<Edit>of() : after.inForce()) {
       EditScope now = edit.change() instanceof Change.Rule ? after.renames().scope(edit) : null;
       if (now == null) {
@@ -131,22 +138,23 @@ final class IdChanges {
       }
       EditScope was = before.renames().scope(edit);
       var rule = (Change.Rule) edit.change();
-      String name =
-          "rule %s (%s %s)".formatted(edit.id(), rule.variable(), rule.effect(edit.period()));
+      Argument name =
+          EditNames.as(
+              "rule %s (%s %s)".formatted(edit.id(), rule.variable(), rule.effect(edit.period())),
+              edit);
       if (was != null && now.stations().size() > was.stations().size()) {
         warnings.add(
-            name
-                + " keeps covering the rows of "
-                + now.stations().stream()
+            ChangeCode.RULE_KEEPS_ROWS.of(
+                name,
+                now.stations().stream()
                     .limit(3)
                     .map(Object::toString)
-                    .collect(Collectors.joining(" and ")));
+                    .collect(Collectors.joining(" and "))));
       } else if (now.isPartial()
           && (was == null || !was.isPartial())
           && edit.period().toMicros() == TimeRange.TIME_END_MICROS) {
         warnings.add(
-            "%s covers only the rows that are put as %s, future ones too; repeat it if it holds for all, or withdraw it"
-                .formatted(name, before.renames().current(edit.station())));
+            ChangeCode.RULE_COVERS_ONE_ID.of(name, before.renames().current(edit.station())));
       }
     }
   }

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Commits;
 import org.mesohub.input.ingest.commit.PutShares;
@@ -24,8 +26,14 @@ final class CommitListing {
 
   /**
    * @param network the stored name of the filter's network
+   * @param corrections see {@link CommitSubjects}
    */
-  static Commits.Page page(CatalogueState state, Commits.Filter filter, String network) {
+  static Commits.Page page(
+      CatalogueState state,
+      Commits.Filter filter,
+      String network,
+      Function<String, Optional<Commits.Subject>> corrections) {
+    var subjects = new CommitSubjects(state, corrections);
     Journal journal = state.retention().journal();
     long from = journal.records().isEmpty() ? state.commit() + 1 : journal.records().firstKey();
     List<Reversal> active = state.retention().reversals().active();
@@ -42,9 +50,13 @@ final class CommitListing {
         return new Commits.Page(changes, record.getCommit(), from, state.floor());
       }
       for (RecordedPut put : puts) {
-        Commits.Change change = change(record, put, active, withdrawals);
+        Commits.Change change = change(record, put, active, withdrawals, subjects);
         changes.add(change);
-        names += 1 + change.networks().size();
+        names +=
+            1
+                + change.networks().size()
+                + change.subject().stations().size()
+                + change.subject().sensors().size();
       }
     }
     return new Commits.Page(changes, 0, from, state.floor());
@@ -70,7 +82,11 @@ final class CommitListing {
   }
 
   private static Commits.Change change(
-      CommitRecord record, RecordedPut put, List<Reversal> active, Map<Long, Long> withdrawals) {
+      CommitRecord record,
+      RecordedPut put,
+      List<Reversal> active,
+      Map<Long, Long> withdrawals,
+      CommitSubjects subjects) {
     String source = Journal.source(record, put);
     String rowSource = record.getKind() == CommitRecord.Kind.PUT ? source : "";
     return new Commits.Change(
@@ -91,6 +107,8 @@ final class CommitListing {
             .filter(one -> Reversals.undoes(one, record.getCommit(), rowSource, put.getId()))
             .mapToLong(Reversal::getCommit)
             .min()
-            .orElse(withdrawals.getOrDefault(record.getCommit(), 0L)));
+            .orElse(withdrawals.getOrDefault(record.getCommit(), 0L)),
+        subjects.of(record, put),
+        subjects.isSideEffect(record, put));
   }
 }

@@ -3,6 +3,7 @@ package org.mesohub.input.ingest.undo;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,14 @@ public record CommitService(
     String network = filter.network().isEmpty() ? "" : networks.network(filter.network());
     return ApiErrors.translated(
         vertx.executeBlocking(
-            () -> CommitListing.page(reverter.catalogue().confirmed(), filter, network), false));
+            () ->
+                CommitListing.page(
+                    reverter.catalogue().confirmed(), filter, network, this::corrected),
+            false));
+  }
+
+  private Optional<Subject> corrected(String putId) {
+    return sensors == null ? Optional.empty() : sensors.corrected(putId);
   }
 
   @Override

@@ -10,6 +10,8 @@ import org.mesohub.input.ingest.station.EditReverts;
 import org.mesohub.input.ingest.station.EditWriter;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.rules.EditNames;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.Shift;
 import org.mesohub.observation.station.Shifts;
@@ -70,9 +72,7 @@ final class ShiftReverts {
           && shift.edit().overlaps(later.moved(later.period()))) {
         throw new Refusals(request)
             .because(
-                Reason.INVALID,
-                "shift %s has moved rows into its period since; withdraw that first"
-                    .formatted(later.edit().id()));
+                Reason.INVALID, ChangeCode.SHIFTED_INTO_PERIOD.of(EditNames.byId(later.edit())));
       }
     }
   }
@@ -93,10 +93,7 @@ final class ShiftReverts {
         long commit = shift.edit().stamp().commit();
         if (commit > batch.originAt(row).commit() && EditReverts.goWithRows(state, commit)) {
           throw new Refusals(request)
-              .because(
-                  Reason.INVALID,
-                  "shift %s has moved its rows since; withdraw that first"
-                      .formatted(shift.edit().id()));
+              .because(Reason.INVALID, ChangeCode.SHIFTED_SINCE.of(EditNames.byId(shift.edit())));
         }
       }
     }

@@ -8,6 +8,7 @@ import { newCondition, ownColumns, storedCondition } from "./condition.js";
 import { replayView } from "./replay.js";
 import { destinationText } from "./words.js";
 import { FieldError, formDialog } from "../common/form.js";
+import { noticeText } from "../common/notices.js";
 import { searchBox } from "../common/search.js";
 import { may, networks, signedIn } from "../common/session.js";
 import { chip } from "../common/widgets.js";
@@ -136,7 +137,7 @@ function stationPicker(chosen) {
 async function freeName({ name, kind }, refused) {
   const { rules = [] } = await call("AlertService/List", {});
   const taken = new Set(rules.map((/** @type {Rule} */ rule) => rule.name).concat(refused));
-  let free = name.replace(/\s+/g, "-") || kind;
+  let free = name.replace(/\s+/g, " ") || kind;
   if (name && taken.has(free)) throw new FieldError("name", "another alert has this name; choose another");
   for (let n = 2; taken.has(free); n++) free = `${kind}-${n}`;
   return free;
@@ -144,12 +145,12 @@ async function freeName({ name, kind }, refused) {
 
 /** @type {(draft: Definition) => Promise<string>} */
 async function sendTest(draft) {
-  /** @type {{results: {destination: string, failure?: string}[]}} */
+  /** @type {{results: {destination: string, failure?: string, notice?: import("../common/notices.js").Notice}[]}} */
   const { results } = await call("AlertService/TestDraft", draft);
   const text = results
     .map(
       (one) =>
-        `The test ${one.failure ? `to ${one.destination} failed: ${one.failure}` : `was sent to ${one.destination}`}.`,
+        `The test ${one.failure ? `to ${one.destination} failed: ${noticeText(one.notice ?? one.failure)}` : `was sent to ${one.destination}`}.`,
     )
     .join("\n");
   if (results.some(({ failure }) => failure)) throw new Error(text);
@@ -214,7 +215,12 @@ export async function alertDialog(listing, units, rule) {
       options: [...new Set([...readable, ...(stored.networks ?? [])])].map((id) => [id, id]),
     },
   ];
-  const name = { name: "name", label: "Name", hint: "Optional. Messages begin with it." };
+  const name = {
+    name: "name",
+    label: "Name",
+    hint: "Optional. Messages begin with it.",
+    properties: { maxLength: 64 },
+  };
   return formDialog(rule ? `Edit ${rule.name}` : "Add alert", {
     fields: [...testedFields, picker, replay.element, ...destinationFields(stored, listing), ...(rule ? [] : [name])],
     submit: "Save",

@@ -5,7 +5,7 @@ import { MICROS, messages, periodOf } from "../common/edits.js";
 import { whileLate } from "../common/late.js";
 import { may, signedIn } from "../common/session.js";
 import { summary } from "../station/history.js";
-import { localTime, periodText, siteZone } from "../common/time.js";
+import { DAY, UTC, localDate, localTime, periodText, siteZone } from "../common/time.js";
 import { mayUndo, undoDialog } from "../common/undo.js";
 import { emptyState, errorMessage, note } from "../common/widgets.js";
 import { counted, h } from "../common/words.js";
@@ -17,6 +17,9 @@ const PAGE_COMMITS = 30;
 const EDITS_MAX = 3;
 const EDIT_KINDS = ["stations", "flag", "adjust", "approve"];
 const ROW_KINDS = ["put", "delete", "replace", "shift"];
+
+/** The source of the commits that correct sensors. */
+const SENSORS = "sensors";
 
 /** @type {Record<string, string>} By kind; the source follows. */
 const TITLES = {
@@ -31,7 +34,8 @@ const TITLES = {
   approve: "Approved a period",
   object: "Changed the stored file",
   repair: "Dropped lost data",
-  rename: "Renamed the network",
+  rename: "Renamed a network",
+  restore: "Restored a backup",
 };
 
 const zone = siteZone();
@@ -53,22 +57,38 @@ const origin = ({ timeUs, principal }) =>
   `${localTime(Math.floor(timeUs / MICROS), zone)}${principal ? ` by ${principal}` : ""}`;
 
 /** @type {(change: Change) => string} */
-function title({ kind, source = "", reverts = "" }) {
-  if (kind !== "revert")
-    return `${kind === "stations" && source ? "Uploaded the list of stations" : (TITLES[kind] ?? kind)} ${source}`.trim();
+function title({ kind, source = "", reverts = "", edits }) {
+  if (kind === "revert") return revertTitle(reverts);
+  if (kind === "replace" && source === SENSORS) return "Corrected a sensor";
+  if (kind === "stations" && source) return `Uploaded the list of stations ${source}`;
+  if (edits[0]?.estimate) return "Entered an estimate";
+  return `${TITLES[kind] ?? "Changed the data"} ${source}`.trim();
+}
+
+/** @type {(reverts: string) => string} */
+function revertTitle(reverts) {
   if (reverts.startsWith("source ")) return reverts.replace("source", "Undid all uploads of");
+  const withdrawn = changes.flatMap(({ edits }) => edits).find(({ id }) => reverts === `edit ${id}`);
+  if (withdrawn) return `Withdrew “${editText(withdrawn)}”`;
   const undone = changes.findLast(({ commit, putId }) => [`commit ${commit}`, `put ${putId}`].includes(reverts));
   return undone
     ? `Undid “${subject(undone)}” of ${localTime(Math.floor(undone.timeUs / MICROS), zone)}`
-    : "Undid an older change";
+    : "Undid an earlier change";
 }
+
+/** @type {(edit: Edit) => string} */
+const editText = (edit) => `${edit.station}: ${summary(edit)}`;
 
 /** @type {(change: Change) => string} Names a change where its details are not shown. */
 function subject(change) {
   const [first, ...others] = change.edits;
   if (!first || first.withdraw) return title(change);
-  return `${first.station}: ${summary(first)}${others.length ? `, and ${counted(others.length, "more edit")}` : ""}`;
+  return `${editText(first)}${others.length ? `, and ${counted(others.length, "more edit")}` : ""}`;
 }
+
+/** @type {(network: string, id: string) => HTMLElement} */
+const stationLink = (network, id) =>
+  h("a", { href: `#/station?${new URLSearchParams({ station: `${network}/${id}` })}` }, id);
 
 /** @type {(edit: Edit) => HTMLElement} */
 function editLine(edit) {
@@ -78,29 +98,58 @@ function editLine(edit) {
   return h(
     "p",
     {},
-    h("a", { href: `#/station?${new URLSearchParams({ station: `${edit.network}/${edit.station}` })}` }, edit.station),
+    stationLink(edit.network, edit.station),
     `: ${summary(edit)}`,
     [period.from, period.to].some(Number.isFinite) && ` · ${periodText(period, zone)}`,
     reason,
   );
 }
 
-/** @type {(change: Change) => HTMLElement[]} */
-function details({ kind, edits, stored, corrected, unchanged, rejected, deleted }) {
+/** @type {(change: Change) => string} The times of its rows; empty if they are unknown. */
+function rowsPeriod({ fromUs, toUs, wholeDays }) {
+  if (!fromUs && !toUs) return "";
+  const period = periodOf({ fromUs, toUs });
+  if (!wholeDays) return period.from === period.to ? localTime(period.from, zone) : periodText(period, zone);
+  const [first, last] = [period.from, period.to].map((time) => localDate(time, UTC));
+  return period.to - period.from < DAY ? `On ${first} (UTC)` : `${first} to ${last} (UTC days)`;
+}
+
+/** @type {(change: Change) => HTMLElement | false} Its stations and period. */
+function extent(change) {
+  const { networks = [], stations = [], hasMoreStations } = change;
+  const names = stations.flatMap((/** @type {string} */ id, /** @type {number} */ i) => [
+    i > 0 && ", ",
+    networks.length === 1 ? stationLink(networks[0], id) : id,
+  ]);
+  const period = rowsPeriod(change);
+  return (
+    Boolean(names.length || period) &&
+    h("p", {}, names, hasMoreStations && " and other stations", names.length > 0 && period && " · ", period)
+  );
+}
+
+/** @type {(sensor: {title: string, formerMeaning?: string, meaning: string}) => HTMLElement} */
+const sensorLine = ({ title: name, formerMeaning, meaning }) =>
+  h("p", {}, `${name}: ${formerMeaning ? `was “${formerMeaning}”, ` : ""}is now “${meaning}”`);
+
+/** @type {(change: Change) => (HTMLElement | false)[]} */
+function details(change) {
+  const { kind, edits, sensors = [], stored, corrected, unchanged, rejected, deleted } = change;
   const more = edits.length - EDITS_MAX;
   if (edits.length)
     return [...edits.slice(0, EDITS_MAX).map(editLine), more > 0 && h("p", {}, `and ${counted(more, "more edit")}`)];
+  if (kind === "revert") return [];
   const noun = EDIT_KINDS.includes(kind) ? "line" : "row";
-  const counts = Object.entries({ added: stored, corrected, unchanged, rejected, removed: deleted }).filter(
-    ([, n]) => n,
-  );
-  return kind === "revert" ? [] : [h("p", {}, counts.map(([verb, n]) => `${counted(n, noun)} ${verb}`).join(", "))];
+  const counts = Object.entries({ added: stored, corrected, unchanged, rejected, removed: deleted })
+    .filter(([, n]) => n)
+    .map(([verb, n]) => `${counted(n, noun)} ${verb}`);
+  return [extent(change), ...sensors.map(sensorLine), counts.length > 0 && h("p", {}, counts.join(", "))];
 }
 
 /** @type {(change: Change) => string} Empty if it can be undone, as far as the list shows. */
 function obstacle({ kind, revertedBy, edits, expired }) {
   const undoing = changes.find(({ commit }) => commit === revertedBy);
-  if (undoing) return `Undone ${origin(undoing)}`;
+  if (undoing) return `${undoing.kind === "shift" ? "Moved with its rows" : "Undone"} ${origin(undoing)}`;
   if (revertedBy || (edits.length && edits.every((/** @type {Edit} */ edit) => edit.withdrawnBy))) return "Undone";
   if (ROW_KINDS.includes(kind)) return expired ? "Too old to undo" : "";
   return kind === "revert" || EDIT_KINDS.includes(kind) ? "" : "Cannot be undone";
@@ -156,8 +205,10 @@ async function readPage(lastCommit, signal) {
     signal,
   );
   /** @type {Change[]} */
-  const listed = page.commits ?? [];
-  const commits = listed.filter(({ kind, putId }) => EDIT_KINDS.includes(kind) && !putId).map(({ commit }) => commit);
+  const listed = (page.commits ?? []).filter((/** @type {Change} */ { sideEffect }) => !sideEffect);
+  const commits = listed
+    .filter(({ kind, putId }) => (EDIT_KINDS.includes(kind) || kind === "shift") && !putId)
+    .map(({ commit }) => commit);
   const edits = commits.length
     ? (await messages("StationService/ListEdits", { commits, withdrawn: true }, signal)).flatMap(
         (part) => part.edits ?? [],
@@ -213,7 +264,7 @@ export async function show(page) {
       h("h1", {}, "History"),
       h("label", { className: "check" }, withFeeds, "Include consoles and feeds"),
     ),
-    note(`Uploads, deletions and edits, newest first. Times are in your time zone, ${zone.label}.`),
+    note(`Uploads, deletions and edits, newest first. Times are in the site's time zone, ${zone.label}.`),
     list,
     end,
   );

@@ -19,6 +19,7 @@ import { call } from "../common/write.js";
 /**
  * @typedef {object} Sensor a SensorInfo, whose numbers of 64 bits are strings
  * @property {string} name
+ * @property {string} title
  * @property {string} meaning
  * @property {string} basis
  * @property {{variable: string, unit?: string, level?: string, sensor?: number}} [column]
@@ -37,9 +38,11 @@ const BASES = { assumed: "Assumed", answered: "Answered", set: "Corrected", dete
 const period = (from, to, zone) =>
   periodText({ from: Number(from ?? -Infinity) / MICROS, to: Number(to ?? Infinity) / MICROS }, zone);
 
-/** @type {(sensor: Sensor) => string} Values without a heading are named by their column. */
-const nameOf = ({ name, column }) =>
-  name.includes("[") && name.startsWith(`${column?.variable}[`) ? variable(column?.variable ?? "") : name;
+/** Cells break only between words, and a long heading also at underscores and parentheses. */
+const WHOLE_WORDS = { style: "overflow-wrap: normal" };
+
+/** @type {(title: string) => (string | HTMLElement)[]} */
+const breakable = (title) => title.split(/(?<=_)|(?=\()/).flatMap((part) => [part, h("wbr")]);
 
 /**
  * @param {string} key
@@ -67,11 +70,11 @@ export async function sensorsDialog(key, context) {
     h(
       "tr",
       {},
-      h("th", { scope: "row" }, nameOf(sensor)),
+      h("th", { scope: "row", ...WHOLE_WORDS }, breakable(sensor.title)),
       h(
         "td",
-        {},
-        sensor.meaning,
+        WHOLE_WORDS,
+        breakable(sensor.meaning),
         sensor.scale && `, times ${sensor.scale}`,
         h(
           "small",
@@ -81,16 +84,12 @@ export async function sensorsDialog(key, context) {
             .join(" · "),
         ),
       ),
-      h("td", {}, sensor.latest ?? "", h("small", {}, counted(Number(sensor.values ?? 0), "value"))),
+      h("td", WHOLE_WORDS, sensor.latest ?? "", h("small", {}, counted(Number(sensor.values ?? 0), "value"))),
       h(
         "td",
-        {},
+        WHOLE_WORDS,
         may("curate", network) &&
-          h(
-            "button",
-            { type: "button", ariaLabel: `Change ${nameOf(sensor)}`, onclick: () => close(sensor) },
-            "Change",
-          ),
+          h("button", { type: "button", ariaLabel: `Change ${sensor.title}`, onclick: () => close(sensor) }, "Change"),
       ),
     ),
   );
@@ -111,7 +110,9 @@ export async function sensorsDialog(key, context) {
             h(
               "tr",
               {},
-              ["Heading or field", "Meaning", "Latest", ""].map((text) => h("th", { scope: "col" }, text)),
+              ["Heading or field", "Meaning", "Latest", ""].map((text) =>
+                h("th", { scope: "col", ...WHOLE_WORDS }, text),
+              ),
             ),
           ),
           h("tbody", {}, rows),
@@ -183,7 +184,7 @@ async function changeDialog(sensor, variables, { stations: [{ network, id }], zo
     });
   }
   let outcome = "";
-  await formDialog(`Change ${nameOf(sensor)}`, {
+  await formDialog(`Change ${sensor.title}`, {
     fields: [
       note(`It is now: ${sensor.meaning}.`, "Later files and reports get the new meaning."),
       {
@@ -250,12 +251,12 @@ async function changeDialog(sensor, variables, { stations: [{ network, id }], zo
         : planned.moves
           ? ["The stored values keep their meaning"]
           : [];
-      return [`It will be ${planned.sensors[0].meaning}`, ...effects, ...(planned.warnings ?? [])];
+      return [`It will be ${planned.sensors[0].meaning}`, ...effects, ...(planned.typedNotices ?? [])];
     },
     async onSubmit(values) {
       const done = await send(values, false);
       outcome =
-        sentence(`${nameOf(sensor)} is now ${done.sensors[0].meaning}`) +
+        sentence(`${sensor.title} is now ${done.sensors[0].meaning}`) +
         (done.commit ? " The stored values are corrected; History can undo that." : "");
     },
   });

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -60,7 +61,8 @@ class ReverterTest {
 
   private Commits.Page list(long last, int limit, Predicate<String> networks) {
     var filter = new Commits.Filter(0, last, TimeRange.ALL, "", "", "", limit);
-    return CommitListing.page(at.state(), filter.withNetworks(networks), "");
+    return CommitListing.page(
+        at.state(), filter.withNetworks(networks), "", put -> Optional.empty());
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -84,7 +85,7 @@ class SharedSourcesTest {
 
   private List<String> listed(String source) {
     var filter = new Commits.Filter(0, Long.MAX_VALUE, TimeRange.ALL, source, "", "", 9, n -> true);
-    return CommitListing.page(at.state(), filter, "").changes().stream()
+    return CommitListing.page(at.state(), filter, "", put -> Optional.empty()).changes().stream()
         .filter(change -> change.kind().equals("put"))
         .map(c -> c.putId() + " " + c.principal() + " " + c.source() + " " + c.revertedBy())
         .toList();

@@ -2,6 +2,7 @@ package org.mesohub.format.table.layout.columns;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.observation.Column;
@@ -71,15 +72,18 @@ public final class ColumnReport {
 
   public void sendNotes() {
     notes.forEach(table::note);
-    list("stored under their own names: ", custom);
-    list("stored as attributes: ", attributes);
-    list("not stored: ", skipped);
+    list("stored under their own names: ", custom, Argument.Variable::new);
+    list("stored as attributes: ", attributes, Argument.Text::new);
+    list("not stored: ", skipped, Argument.Text::new);
   }
 
-  private void list(String lead, List<String> names) {
+  private void list(String lead, List<String> names, Function<String, Argument> type) {
     for (int i = 0; i < names.size(); i += NAMES_PER_NOTE) {
       List<String> some = names.subList(i, Math.min(names.size(), i + NAMES_PER_NOTE));
-      table.note(lead + String.join(", ", some));
+      table.note(
+          PutCode.COLUMNS_LISTED
+              .of(lead, some.stream().map(type).toList())
+              .forCommands(lead + String.join(", ", some)));
     }
   }
 }

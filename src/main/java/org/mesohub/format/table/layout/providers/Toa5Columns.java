@@ -41,6 +41,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.Argument;
 import org.mesohub.observation.notice.PutCode;
 
 /** Detects the variables of one TOA5 table. */
@@ -219,8 +220,9 @@ final class Toa5Columns {
     boolean stays = isStored(running) && !isStored(meant);
     if (stays) {
       sink.warn(
-          "'%s' names %s, but continues the station's series in another column; move the series with 'mesohub sensors set' and --apply"
-              .formatted(table.name(index), ColumnNames.describe(meant.withInterval(0))));
+          PutCode.SERIES_CONTINUED.of(
+              table.name(index),
+              new Argument.Variable(ColumnNames.describe(meant.withInterval(0)))));
     }
     return stays;
   }
