@@ -69,7 +69,7 @@ public final class ColumnText {
   }
 
   /** As {@link Wording#title}, and with words for the other variables among the choices. */
-  public static String variableTitle(String id) {
+  private static String variableTitle(String id) {
     String title = Wording.title(id);
     return title.equals(id) && choice(id).isPresent()
         ? Character.toUpperCase(id.charAt(0)) + id.substring(1).replace('_', ' ')

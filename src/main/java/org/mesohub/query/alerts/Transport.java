@@ -1,5 +1,6 @@
 package org.mesohub.query.alerts;
 
+import io.netty.handler.proxy.ProxyConnectException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
@@ -264,7 +265,7 @@ public record Transport(Vertx vertx, @Nullable MailServer server, Proxies proxie
     String text;
     if (failure instanceof TimeoutException) {
       text = "no response within " + timeout + " s";
-    } else if (failure instanceof UnknownHostException || cause instanceof SocketException) {
+    } else if (failure instanceof UnknownHostException || (cause instanceof SocketException && !(cause instanceof ProxyConnectException))) {
       text = noConnection(failure instanceof UnknownHostException ? failure : cause);
     } else if (isAboutCertificate(failure)) {
       text =

@@ -41,7 +41,7 @@ import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.GaugeKind;
 import org.mesohub.observation.station.Shift;
 import org.mesohub.query.context.ReadContext;
-import org.mesohub.query.local.NetworkSpellings;
+
 import org.mesohub.storage.scan.RuleNames;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.StationPositions;
@@ -111,15 +111,11 @@ public final class EditPlan {
     }
     return context
         .ownStations(Selection.ALL)
-        .map(all -> new NetworkSpellings(all.stream().map(one -> one.key().network()).toList()))
+        .map(all -> all.stream().map(one -> one.key().network()).distinct().toList())
         .map(known -> {
-          for (StationKey station : created) {
-            List<String> others = known.of(station.network());
-            if (!others.isEmpty() && !others.contains(station.network())) {
-              warnings.add(
-                  ChangeCode.NEW_NETWORK_DIFFERS_BY_CASE.of(station.network(), others.getFirst()));
-            }
-          }
+          created.stream().map(StationKey::network).filter(network -> !known.contains(network)).forEach(network ->
+              known.stream().filter(network::equalsIgnoreCase).findFirst()
+                  .ifPresent(other -> warnings.add(ChangeCode.NEW_NETWORK_DIFFERS_BY_CASE.of(network, other))));
           return known;
         })
         .otherwiseEmpty(); // a list that cannot be read must not prevent the edit

@@ -178,7 +178,7 @@ class NodeWordsIT {
           .contains("keep a copy");
       assertThat(
               said(browser, "SettingsService/InvitePeer", invite.formatted(closed, "copy: true")))
-          .contains("withheld of valley: Indoor humidity");
+          .contains("withheld of valley: indoor humidity");
       assertThat(said(browser, "SettingsService/Share", share.formatted("beta", "")))
           .contains("have ended");
       assertThat(said(browser, "SettingsService/Share", share.formatted("gamma", "")))
