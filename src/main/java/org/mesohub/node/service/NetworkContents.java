@@ -16,7 +16,6 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Reach;
 import org.mesohub.api.routing.Scope;
-
 import org.mesohub.observation.Sensitivity;
 import org.mesohub.observation.Wording;
 import org.mesohub.observation.station.Disclosure;
@@ -102,7 +101,12 @@ public record NetworkContents(
   /** The first of the variables and attributes that are withheld, as people call them. */
   List<String> withheldTitles(Disclosure disclosure) {
     return Stream.concat(
-            variables.stream().filter(id -> !disclosure.shows(id)).map(id -> Sensitivity.of(id) == Sensitivity.UNKNOWN ? Wording.title(id) : Wording.label(id).replace('_', ' ')),
+            variables.stream()
+                .filter(id -> !disclosure.shows(id))
+                .map(id ->
+                    Sensitivity.of(id) == Sensitivity.UNKNOWN
+                        ? Wording.title(id)
+                        : Wording.label(id).replace('_', ' ')),
             attributes.stream().filter(name -> !disclosure.showsAttribute(name)))
         .limit(NAMES_MAX)
         .toList();

@@ -1,10 +1,10 @@
 package org.mesohub.query.alerts;
 
-import io.netty.handler.proxy.ProxyConnectException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.netty.handler.codec.DateFormatter;
+import io.netty.handler.proxy.ProxyConnectException;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -265,7 +265,8 @@ public record Transport(Vertx vertx, @Nullable MailServer server, Proxies proxie
     String text;
     if (failure instanceof TimeoutException) {
       text = "no response within " + timeout + " s";
-    } else if (failure instanceof UnknownHostException || (cause instanceof SocketException && !(cause instanceof ProxyConnectException))) {
+    } else if (failure instanceof UnknownHostException
+        || (cause instanceof SocketException && !(cause instanceof ProxyConnectException))) {
       text = noConnection(failure instanceof UnknownHostException ? failure : cause);
     } else if (isAboutCertificate(failure)) {
       text =

@@ -41,7 +41,6 @@ import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.GaugeKind;
 import org.mesohub.observation.station.Shift;
 import org.mesohub.query.context.ReadContext;
-
 import org.mesohub.storage.scan.RuleNames;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.StationPositions;
@@ -113,9 +112,15 @@ public final class EditPlan {
         .ownStations(Selection.ALL)
         .map(all -> all.stream().map(one -> one.key().network()).distinct().toList())
         .map(known -> {
-          created.stream().map(StationKey::network).filter(network -> !known.contains(network)).forEach(network ->
-              known.stream().filter(network::equalsIgnoreCase).findFirst()
-                  .ifPresent(other -> warnings.add(ChangeCode.NEW_NETWORK_DIFFERS_BY_CASE.of(network, other))));
+          created.stream()
+              .map(StationKey::network)
+              .filter(network -> !known.contains(network))
+              .forEach(network ->
+                  known.stream()
+                      .filter(network::equalsIgnoreCase)
+                      .findFirst()
+                      .ifPresent(other ->
+                          warnings.add(ChangeCode.NEW_NETWORK_DIFFERS_BY_CASE.of(network, other))));
           return known;
         })
         .otherwiseEmpty(); // a list that cannot be read must not prevent the edit

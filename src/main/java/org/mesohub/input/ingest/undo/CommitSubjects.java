@@ -1,13 +1,13 @@
 package org.mesohub.input.ingest.undo;
 
-import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Commits;
 import org.mesohub.api.Commits.Subject;
 import org.mesohub.input.ingest.sensor.ValueCorrector;
@@ -116,13 +116,21 @@ final class CommitSubjects {
           case "put" -> commitsByPut().getOrDefault(target[1], 0L);
           default -> 0;
         };
-    return Stream.ofNullable(commit < revert.getCommit() ? state.retention().journal().get(commit) : null);
+    return Stream.ofNullable(
+        commit < revert.getCommit() ? state.retention().journal().get(commit) : null);
   }
 
   private Map<String, Long> commitsByPut() {
     if (commitsByPut == null) {
       var all = new HashMap<String, Long>();
-      state.retention().journal().all().forEach(record -> record.getPutsList().forEach(put -> all.putIfAbsent(put.getId(), record.getCommit())));
+      state
+          .retention()
+          .journal()
+          .all()
+          .forEach(record ->
+              record
+                  .getPutsList()
+                  .forEach(put -> all.putIfAbsent(put.getId(), record.getCommit())));
       commitsByPut = all;
     }
     return commitsByPut;
