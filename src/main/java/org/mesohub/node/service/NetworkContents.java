@@ -98,6 +98,20 @@ public record NetworkContents(
     return lines;
   }
 
+  /** The first of the variables and attributes that are withheld, as people call them. */
+  List<String> withheldTitles(Disclosure disclosure) {
+    return Stream.concat(
+            variables.stream()
+                .filter(id -> !disclosure.shows(id))
+                .map(id ->
+                    Sensitivity.of(id) == Sensitivity.UNKNOWN
+                        ? Wording.title(id)
+                        : Wording.label(id).replace('_', ' ')),
+            attributes.stream().filter(name -> !disclosure.showsAttribute(name)))
+        .limit(NAMES_MAX)
+        .toList();
+  }
+
   private static void addLine(List<String> lines, String label, Stream<String> items) {
     List<String> names = items.toList();
     if (!names.isEmpty()) {

@@ -28,6 +28,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
+import org.mesohub.observation.notice.Argument;
 import org.mesohub.observation.notice.ChangeCode;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.rules.EditCheck;
@@ -97,8 +98,32 @@ public final class EditPlan {
     return plan.listStations()
         .compose(listed -> StoredNames.inSequence(request.edits(), plan::findHeading))
         .compose(found -> plan.resolve(oneSite))
+        .compose(done -> plan.warnOfSpellings())
         .compose(done -> plan.putCells(cells))
         .compose(done -> plan.commit());
+  }
+
+  /** Warns of a new station whose network differs only by case from that of other stations. */
+  private Future<?> warnOfSpellings() {
+    if (created.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    return context
+        .ownStations(Selection.ALL)
+        .map(all -> all.stream().map(one -> one.key().network()).distinct().toList())
+        .map(known -> {
+          created.stream()
+              .map(StationKey::network)
+              .filter(network -> !known.contains(network))
+              .forEach(network ->
+                  known.stream()
+                      .filter(network::equalsIgnoreCase)
+                      .findFirst()
+                      .ifPresent(other ->
+                          warnings.add(ChangeCode.NEW_NETWORK_DIFFERS_BY_CASE.of(network, other))));
+          return known;
+        })
+        .otherwiseEmpty(); // a list that cannot be read must not prevent the edit
   }
 
   /** A dry run comes first, so that a request that is refused leaves no cells. */
@@ -285,7 +310,9 @@ public final class EditPlan {
           if (station != null
               && station.rows() > 0
               && !station.variables().contains(kind.type().variable)) {
-            warnings.add(ChangeCode.GAUGE_WITHOUT_READINGS.of(key, kind.type().variable));
+            warnings.add(
+                ChangeCode.GAUGE_WITHOUT_READINGS.of(
+                    key, new Argument.Variable(kind.type().variable)));
           }
         });
   }
