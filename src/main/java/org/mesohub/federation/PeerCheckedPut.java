@@ -17,6 +17,7 @@ import org.mesohub.api.Reach;
 import org.mesohub.api.routing.Scope;
 import org.mesohub.federation.peer.NetworkOwners;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.rules.Overlaps;
 import org.mesohub.observation.rules.Target;
 import org.mesohub.observation.station.Change;
@@ -123,8 +124,7 @@ record PeerCheckedPut(
                 .findFirst()
                 .map(Overlaps::putWarning))
         .timeout(TIMEOUT_NANOS, TimeUnit.NANOSECONDS)
-        .otherwise(failure -> Optional.of(PeerRules.notCompared(failure)))
-        .map(warning ->
-            warning.map(outcome.findings()::withWarning).map(outcome::with).orElse(outcome));
+        .otherwise(failure -> Optional.of(Notice.warning(PeerRules.notCompared(failure))))
+        .map(warning -> warning.map(outcome.findings()::with).map(outcome::with).orElse(outcome));
   }
 }

@@ -71,7 +71,8 @@ final class Refusals {
     if (status == 401) {
       // Offered Basic, Firefox asks for a password instead of letting a page ask for the token.
       boolean isOfScript = rc.request().headers().contains("x-requested-with");
-      response.putHeader("www-authenticate", isOfScript ? "Bearer" : "Bearer, Basic realm=\"mesohub\"");
+      response.putHeader(
+          "www-authenticate", isOfScript ? "Bearer" : "Bearer, Basic realm=\"mesohub\"");
     }
     if (status == 429 || status == 503) {
       response.putHeader("retry-after", "1");

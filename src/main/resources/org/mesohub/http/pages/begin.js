@@ -20,7 +20,7 @@ export function address() {
 /** The overview's figures of the local day. The latest field of the usual variable supplies their stations. */
 export const TODAY = ["today_rain", "today_min", "today_max"];
 
-/** @type {Record<string, number>} The lengths of the rain totals. The usual variable supplies their stations and their end. */
+/** @type {Record<string, number>} The lengths of the rain totals. The usual variable supplies their stations. */
 export const TOTAL_DAYS = { rain_last_24_hours: 1, rain_last_7_days: 7 };
 
 /** @type {(variable: string) => boolean} */

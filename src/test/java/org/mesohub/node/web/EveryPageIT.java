@@ -37,7 +37,8 @@ class EveryPageIT {
   private static final String ALL = "charts?stations=farm/PEAR,farm/PLUM,farm/GAUGE";
   private static final String OF_PARTNER = "station?station=hills@lab/TOP";
 
-  private static final String FAILED = "cannot do this at present|no connection|cut off|server failed";
+  private static final String FAILED =
+      "cannot do this at present|no connection|cut off|server failed";
 
   /** One address of each page. */
   private static final List<String> PAGES =
@@ -93,18 +94,28 @@ class EveryPageIT {
   static void start(@TempDir Path folder, @TempDir Path other) throws Exception {
     node = Orchard.plant(new ManagedNode(CHROMIUM, folder));
     String name = "Cooperative Weather Network of the Upper Des Moines Valleys";
-    node.call("SettingsService/SetSite", JsonObject.of("name", name, "units", "english-mph", "zone", "America/Chicago"));
+    node.call(
+        "SettingsService/SetSite",
+        JsonObject.of("name", name, "units", "english-mph", "zone", "America/Chicago"));
     node.call("SettingsService/Publish", JsonObject.of("network", "farm"));
-    node.call("AlertService/Set", JsonObject.of("name", "frost", "when", "air_temperature < 0 Cel", "noMessages", true));
+    node.call(
+        "AlertService/Set",
+        JsonObject.of("name", "frost", "when", "air_temperature < 0 Cel", "noMessages", true));
     tokens =
         Map.of(
-            "visitor", "",
-            "viewer", token("anonymous.viewer", "read"),
-            "uploader", token("uploader", "read", "put"),
-            "manager", ManagedNode.MANAGER,
-            "administrator", ManagedNode.ADMIN);
+            "visitor",
+            "",
+            "viewer",
+            token("anonymous.viewer", "read"),
+            "uploader",
+            token("uploader", "read", "put"),
+            "manager",
+            ManagedNode.MANAGER,
+            "administrator",
+            ManagedNode.ADMIN);
     partner = new ManagedNode(CHROMIUM, other);
-    String rows = "station,time,latitude,longitude,air_temperature[Cel]\nTOP,2022-12-31T19:00Z,42.3,-93.3,1\n";
+    String rows =
+        "station,time,latitude,longitude,air_temperature[Cel]\nTOP,2022-12-31T19:00Z,42.3,-93.3,1\n";
     partner.put("network=hills", rows.getBytes(UTF_8));
     partner.call("SettingsService/NameCluster", JsonObject.of("name", "lab"));
     var invitation =
@@ -118,7 +129,9 @@ class EveryPageIT {
   }
 
   private static String token(String principal, String... rights) {
-    var request = JsonObject.of("principal", principal, "rights", List.of(rights), "networks", List.of("farm"));
+    var request =
+        JsonObject.of(
+            "principal", principal, "rights", List.of(rights), "networks", List.of("farm"));
     return node.call("SettingsService/CreateToken", request).getString("token");
   }
 
@@ -140,14 +153,18 @@ class EveryPageIT {
 
   @AfterEach
   void nothingWasFound() throws Exception {
-    browser.complaints().stream().filter(text -> !text.contains("Failed to load resource")).forEach(problems::add);
+    browser.complaints().stream()
+        .filter(text -> !text.contains("Failed to load resource"))
+        .forEach(problems::add);
     browser.close();
     assertThat(String.join("\n", problems)).isEmpty();
   }
 
   private void visit(String address) throws Exception {
     browser.value("location.hash = " + Json.encode("#/" + address));
-    browser.until("document.getElementById('%s-page').checkVisibility()".formatted(address.split("\\?", -1)[0]));
+    browser.until(
+        "document.getElementById('%s-page').checkVisibility()"
+            .formatted(address.split("\\?", -1)[0]));
     requests.settle();
   }
 
@@ -155,7 +172,8 @@ class EveryPageIT {
     boolean isSaved = Boolean.getBoolean("browser.screenshots");
     for (int width : List.of(390, 1280)) {
       browser.resize(width, isSaved && !name.startsWith("map") ? 1500 : 800);
-      Legibility.problems(browser).forEach(text -> problems.add("%s at %d px: %s".formatted(name, width, text)));
+      Legibility.problems(browser)
+          .forEach(text -> problems.add("%s at %d px: %s".formatted(name, width, text)));
       if (isSaved) {
         browser.screenshot("every-%s-%d-%s".formatted(role, width, name.replaceAll("\\W+", "-")));
       }
@@ -167,9 +185,11 @@ class EveryPageIT {
     String buttons =
         "[...document.querySelectorAll('main:not([hidden]) button')].filter((e) => !e.closest('[hidden]') && !e.matches(%s))"
             .formatted(Json.encode(OTHER_BUTTONS));
-    for (String text : browser.value(buttons + ".map((e) => e.textContent).join('\\n')").lines().toList()) {
+    for (String text :
+        browser.value(buttons + ".map((e) => e.textContent).join('\\n')").lines().toList()) {
       if (pressed.add(address.split("\\?", -1)[0] + text)) {
-        browser.value("%s.find((e) => e.textContent === %s)?.click()".formatted(buttons, Json.encode(text)));
+        browser.value(
+            "%s.find((e) => e.textContent === %s)?.click()".formatted(buttons, Json.encode(text)));
         requests.settle();
         if (browser.value("document.querySelector('dialog[open]') !== null").equals("true")) {
           dialogs.add(text);
@@ -196,12 +216,15 @@ class EveryPageIT {
       for (String address : addresses) {
         visit(address);
         look(address);
-        assertThat(browser.text("#read-warnings")).as(address).doesNotContain("could not be loaded");
+        assertThat(browser.text("#read-warnings"))
+            .as(address)
+            .doesNotContain("could not be loaded");
         assertThat(browser.text("body")).as(address).doesNotContainPattern(FAILED);
         openDialogs(address);
       }
     }
-    assertThat(dialogs).containsAll(someDialogs.isEmpty() ? List.of() : List.of(someDialogs.split(";", -1)));
+    assertThat(dialogs)
+        .containsAll(someDialogs.isEmpty() ? List.of() : List.of(someDialogs.split(";", -1)));
   }
 
   @Test
@@ -221,8 +244,7 @@ class EveryPageIT {
         browser.value("location.hash = " + Json.encode("#/" + address));
         String name = "%s with %s %s".formatted(address, path, how);
         browser.eventually(() -> assertThat(requests.hasFailed()).as(name).isTrue());
-        browser.eventually(() ->
-            assertThat(browser.text("body")).as(name).containsPattern(FAILED));
+        browser.eventually(() -> assertThat(browser.text("body")).as(name).containsPattern(FAILED));
         look(name);
         requests.fail("", "");
       }
@@ -246,7 +268,9 @@ class EveryPageIT {
     visit("map?network=hills@lab");
     assertThat(browser.text("#legend")).contains("a partner does not respond");
     visit(OF_PARTNER);
-    assertThat(browser.text("main:not([hidden])")).contains("lab").containsPattern("does not respond");
+    assertThat(browser.text("main:not([hidden])"))
+        .contains("lab")
+        .containsPattern("does not respond");
   }
 
   @Test
@@ -265,6 +289,7 @@ class EveryPageIT {
           add('Change', 'width: 20px; overflow-wrap: anywhere');
         })()\
         """);
-    assertThat(String.join("\n", Legibility.problems(browser))).contains("words of a program", "too wide", "broken word 'Change'");
+    assertThat(String.join("\n", Legibility.problems(browser)))
+        .contains("words of a program", "too wide", "broken word 'Change'");
   }
 }

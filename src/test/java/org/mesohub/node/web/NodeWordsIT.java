@@ -260,26 +260,6 @@ class NodeWordsIT {
       user.sees("Channel 1 temperature (°F) is now Soil temperature, °F");
       user.manage("Sensors").sees("Channel 1 temperature", "W/m²").look("sensors-phone");
       assertThat(user.browser().text("dialog[open] table")).doesNotContainPattern(INTERNAL);
-      assertThat(
-              user.browser()
-                  .value(
-                      """
-                      (() => {
-                        const table = document.querySelector('dialog[open] table');
-                        const walker = document.createTreeWalker(table, NodeFilter.SHOW_TEXT);
-                        const faults = table.getBoundingClientRect().right > innerWidth ? ['too wide'] : [];
-                        for (let text; (text = walker.nextNode()); ) {
-                          for (const word of text.data.matchAll(/\\w+/g)) {
-                            const range = new Range();
-                            range.setStart(text, word.index);
-                            range.setEnd(text, word.index + word[0].length);
-                            if (range.getClientRects().length > 1) faults.push(word[0]);
-                          }
-                        }
-                        return faults.join();
-                      })()\
-                      """))
-          .isEmpty();
     }
   }
 

@@ -43,10 +43,15 @@ final class Orchard {
       double rain = age % 37 < 2 ? 0.01 * (1 + age % 11) : 0;
       double sun = Math.max(0, 1.5 * Math.cos(age * Math.TAU / 24));
       pear.append(
-          row("PEAR,%s,%.1f,%d,%d,%d,", time, warmth * 1.8 + 32, 55 + age % 31, age % 9, 1 + age * 47 % 360));
+          row(
+              "PEAR,%s,%.1f,%d,%d,%d,",
+              time, warmth * 1.8 + 32, 55 + age % 31, age % 9, 1 + age * 47 % 360));
       pear.append(row("%.2f,%.2f,%.1f,%.1f,%d\n", rain, sun, warmth + 1, warmth / 2 + 5, age % 83));
       if (age < 70 * 24) {
-        plum.append(row("PLUM,%s,%.1f,%.1f\n", time.plusSeconds(1200), age < 40 ? -3.3 : warmth + 2, rain * 20));
+        plum.append(
+            row(
+                "PLUM,%s,%.1f,%.1f\n",
+                time.plusSeconds(1200), age < 40 ? -3.3 : warmth + 2, rain * 20));
         gauge.append(row("GAUGE,%s,%.1f\n", time, rain * 30));
         pond.append(age > 48 ? row("POND,%s,%.1f\n", time, warmth) : "");
       }

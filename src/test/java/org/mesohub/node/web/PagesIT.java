@@ -244,7 +244,13 @@ class PagesIT {
               + ".reduce((sum, part) => sum + Number(part), 0)";
       assertThat(Integer.parseInt(browser.value(brightness))).isLessThan(3 * 80);
       var content =
-          Map.of("map", "#legend canvas", "cluster", ".calendar [fill*=l5]", "data", "#data-page .reference");
+          Map.of(
+              "map",
+              "#legend canvas",
+              "cluster",
+              ".calendar [fill*=l5]",
+              "data",
+              "#data-page .reference");
       for (String page : List.of("map", "cluster", "data")) {
         browser.value("document.getElementById('menu').focus()");
         browser.press("Enter");
@@ -268,7 +274,8 @@ class PagesIT {
           })()
           """);
       browser.showPage("cluster");
-      browser.until("document.querySelector('.calendar [fill*=l5]')?.textContent.startsWith('2018-12-15')");
+      browser.until(
+          "document.querySelector('.calendar [fill*=l5]')?.textContent.startsWith('2018-12-15')");
       browser.until("document.querySelector('#part-peers .bad')?.innerText.startsWith('paused')");
       browser.until(
           "(b => b.left > 0 && b.right <"

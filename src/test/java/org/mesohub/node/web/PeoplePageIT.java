@@ -147,6 +147,7 @@ class PeoplePageIT {
                   .doesNotContain("TOP", "PARK"));
       owner.press("What others see").sees("Temperature").press("Cancel");
       owner.press("Remove").press("Remove").press("Done").sees("valley anna None");
+      guest.sees("They have ended the partnership");
     }
   }
 

@@ -28,7 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is drawn can be read by keyboard, and saved with the same stations, period, zone and units. */
+/**
+ * What is drawn can be read by keyboard, and saved with the same stations, period, zone and units.
+ */
 @Tag("long")
 class ViewFilesIT {
   private static final String PEAR = "station?station=farm/PEAR";
@@ -40,7 +42,9 @@ class ViewFilesIT {
   private static final Pattern NUMBER = Pattern.compile("^(−?[\\d,.]+) ?(.*)");
   private static final Pattern CELL = Pattern.compile("(?:^|,)(?:\"((?:[^\"]|\"\")*)\"|([^,]*))");
 
-  /** Steps through each chart with the arrow key, and yields what its legend shows of each trace. */
+  /**
+   * Steps through each chart with the arrow key, and yields what its legend shows of each trace.
+   */
   private static final String DRAWN =
       """
       (async () => {
@@ -121,7 +125,11 @@ class ViewFilesIT {
     String text = Files.readString(file).substring(1);
     Files.delete(file);
     return text.lines()
-        .map(line -> CELL.matcher(line).results().map(cell -> cell.group(cell.group(1) == null ? 2 : 1)).toList())
+        .map(line ->
+            CELL.matcher(line)
+                .results()
+                .map(cell -> cell.group(cell.group(1) == null ? 2 : 1))
+                .toList())
         .toList();
   }
 
@@ -147,7 +155,9 @@ class ViewFilesIT {
     open(address);
     var traces = new JsonArray(user.browser().value(DRAWN));
     List<List<String>> file = savedCsv();
-    assertThat(file.getFirst()).doesNotHaveDuplicates().noneMatch(heading -> heading.matches(".*[_\\[].*"));
+    assertThat(file.getFirst())
+        .doesNotHaveDuplicates()
+        .noneMatch(heading -> heading.matches(".*[_\\[].*"));
     assertThat(traces).isNotEmpty();
     for (int i = 0; i < traces.size(); i++) {
       JsonObject trace = traces.getJsonObject(i);
@@ -161,7 +171,8 @@ class ViewFilesIT {
 
   /** Whether a column has the unit of a trace, its values in the same order, and no others. */
   private static boolean agrees(List<List<String>> file, int column, Map<String, Object> drawn) {
-    List<List<String>> rows = file.stream().skip(1).filter(row -> !row.get(column).isEmpty()).toList();
+    List<List<String>> rows =
+        file.stream().skip(1).filter(row -> !row.get(column).isEmpty()).toList();
     if (rows.size() != drawn.size()) {
       return false;
     }
@@ -170,9 +181,14 @@ class ViewFilesIT {
       List<String> row = rows.get(at++);
       // The legend names an hour as 2022-11-06 00:00–01:00, and the file by its end.
       String time = point.getKey().replaceAll(" \\(UTC.*", "");
-      boolean isThen = time.contains("–") ? row.getFirst().endsWith(time.split("–", -1)[1]) : row.getFirst().equals(time);
+      boolean isThen =
+          time.contains("–")
+              ? row.getFirst().endsWith(time.split("–", -1)[1])
+              : row.getFirst().equals(time);
       Matcher shown = NUMBER.matcher(point.getValue().toString());
-      if (!isThen || !shown.matches() || !file.getFirst().get(column).endsWith("(" + shown.group(2) + ")")) {
+      if (!isThen
+          || !shown.matches()
+          || !file.getFirst().get(column).endsWith("(" + shown.group(2) + ")")) {
         return false;
       }
       double value = Double.parseDouble(shown.group(1).replace('−', '-').replace(",", ""));
@@ -203,25 +219,40 @@ class ViewFilesIT {
     open("station?station=farm/PLUM&tab=availability");
     assertThat(titles(".calendar [data-date]"))
         .hasSizeGreaterThan(60)
-        .isEqualTo(savedCsv().stream().skip(1).map(row -> "%s: %s%%, %s values".formatted(row.toArray())).toList());
+        .isEqualTo(
+            savedCsv().stream()
+                .skip(1)
+                .map(row -> "%s: %s%%, %s values".formatted(row.toArray()))
+                .toList());
   }
 
   private static List<String> titles(String shapes) throws Exception {
-    String script = "[...document.querySelectorAll('main:not([hidden]) %s')].map((e) => e.textContent).join('\\n')";
+    String script =
+        "[...document.querySelectorAll('main:not([hidden]) %s')].map((e) => e.textContent).join('\\n')";
     return user.browser().value(script.formatted(shapes)).lines().toList();
   }
 
   @Test
   void theRepeatedHourIsToldApartAndAFlaggedValueIsNamed() throws Exception {
     open(ALL + CLOCK_CHANGE);
-    user.press("Show as a table").sees("2022-11-06 01:00 (UTC−05:00)", "2022-11-06 01:00 (UTC−06:00)");
+    user.press("Show as a table")
+        .sees("2022-11-06 01:00 (UTC−05:00)", "2022-11-06 01:00 (UTC−06:00)");
     List<List<String>> file = savedCsv();
     String pear = "The pear trees behind the barn: Temperature";
     assertThat(file.getFirst())
-        .containsExactly("Time (America/Chicago)", "Time (UTC)", pear + " (°F)", "'=Plum trees: Temperature (°F)", "Marks");
-    assertThat(file.stream().filter(row -> row.getFirst().equals("2022-11-06 01:00")).map(row -> row.get(1)))
+        .containsExactly(
+            "Time (America/Chicago)",
+            "Time (UTC)",
+            pear + " (°F)",
+            "'=Plum trees: Temperature (°F)",
+            "Marks");
+    assertThat(
+            file.stream()
+                .filter(row -> row.getFirst().equals("2022-11-06 01:00"))
+                .map(row -> row.get(1)))
         .containsExactly("2022-11-06 06:00", "2022-11-06 07:00");
-    assertThat(file).contains(List.of("2022-11-06 09:00", "2022-11-06 15:00", "", "", pear + ": bad"));
+    assertThat(file)
+        .contains(List.of("2022-11-06 09:00", "2022-11-06 15:00", "", "", pear + ": bad"));
 
     try (var workbook = new ReadableWorkbook(save("Excel file", ".xlsx").toFile())) {
       List<Row> rows = workbook.getFirstSheet().read();
@@ -265,8 +296,20 @@ class ViewFilesIT {
   void theListOfStationsIsSavedWithItsLabels() throws Exception {
     open("stations?network=farm&sort=station");
     List<List<String>> file = rowsOf(save("Download CSV", ".csv"));
-    assertThat(file.getFirst()).startsWith("Network", "Station", "Name", "State", "Last report (UTC)", "Temperature (°F)");
-    assertThat(file).hasSize(5).anyMatch(row -> String.join(",", row).startsWith("farm,POND,Pond,Silent,2022-12-29 18:00,"));
+    assertThat(file.getFirst())
+        .startsWith("Network", "Station", "Name", "State", "Last report (UTC)", "Temperature (°F)");
+    assertThat(file)
+        .hasSize(5)
+        .anyMatch(
+            row -> String.join(",", row).startsWith("farm,POND,Pond,Silent,2022-12-29 18:00,"));
+  }
+
+  @Test
+  void todaysRainIsIncompleteIfSomeIsFlagged() throws Exception {
+    open(PEAR);
+    user.browser().awaitText(".today-rain", "incomplete");
+    open("station?station=farm/GAUGE");
+    assertThat(user.browser().text(".today-rain")).doesNotContain("incomplete");
   }
 
   @Test
@@ -299,12 +342,15 @@ class ViewFilesIT {
   void theFocusAndDialogsStayWhereTheyBelong() throws Exception {
     Browser browser = user.browser();
     for (String name : List.of("ann", "bob")) {
-      node.call("SettingsService/CreateToken", JsonObject.of("principal", name, "rights", List.of("read")));
+      node.call(
+          "SettingsService/CreateToken",
+          JsonObject.of("principal", name, "rights", List.of("read")));
     }
     open("people");
     user.in("ann", "Viewer").press("Revoke");
     user.sees("Revoke the token of ann").press("Revoke").sees("bob").seesNo("ann Viewer");
-    assertThat(browser.value("document.activeElement.matches('#people-page > div')")).isEqualTo("true");
+    assertThat(browser.value("document.activeElement.matches('#people-page > div')"))
+        .isEqualTo("true");
 
     open(PEAR);
     user.manage("Flag").sees("Save flag");

@@ -53,7 +53,9 @@ export function figureTable(headings, rows, { stations, state }) {
       ),
       typeof cells === "string"
         ? h("td", { colspan: headings.length, className: "fine" }, cells)
-        : cells.map(([value, more], i) => h("td", { "data-label": headings[i] }, h("b", {}, value), more && h("small", {}, more))),
+        : cells.map(([value, more], i) =>
+            h("td", { "data-label": headings[i] }, h("b", {}, value), more && h("small", {}, more)),
+          ),
     );
   return h(
     "div",

@@ -28,7 +28,7 @@ export function columnText(label) {
   const [, name = label, code, level, sensor, seconds] =
     /^([^[@#/!]+)(?:\[(.*)\])?(?:@([^#/!]+))?(?:#(\d+))?(?:\/(\d+)s)?(?:!\w+)?$/.exec(label) ?? [];
   const [, id = name, period] = /^(.*?)(?:_(\d+(?:d|h|min|s)))?$/.exec(name) ?? [];
-  const isKnown = LABELS.has(id.replace(/_qc$/, ""));
+  const isKnown = LABELS.has(id.replace(/_qc$/, "")) || /^(indoor|private|channel\d+|probe\d+)_/.test(id);
   const details = [
     isKnown && period?.replace(/\d+/, "$& "),
     interval(Number(seconds)),

@@ -10,7 +10,7 @@ export const PRIVATE_PREFIX = "private_";
 /** @type {(id: string) => string} The everyday label of a variable or of its flags. */
 export const variable = (id) => LABELS.get(id)
   ?? (id.startsWith(PRIVATE_PREFIX) ? LABELS.get(id.slice(PRIVATE_PREFIX.length))?.replace(/^.(?=[a-z])|^/, (c) => `Private ${c.toLowerCase()}`) : undefined)
-  ?? (id.endsWith("_qc") ? `${variable(id.slice(0, -3))} flags` : id.replaceAll("_", " ").replace(/^./, (c) => c.toUpperCase()));
+  ?? (id.endsWith("_qc") ? `${variable(id.slice(0, -3))} flags` : id.replace(/^(channel|probe)(?=\d+_)/, "$& ").replaceAll("_", " ").replace(/^./, (c) => c.toUpperCase()));
 
 /** The labels of the variables that lists offer first. */
 export const VARIABLES = Object.fromEntries([

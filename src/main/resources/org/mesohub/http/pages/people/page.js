@@ -13,6 +13,7 @@ import { whileLate } from "../common/late.js";
 import { firstAdministrator, giveAccess, paragraphs, result, revoke, revokeKey, roleOf } from "./access.js";
 import { chooseShown, publish, unpublish } from "./publish.js";
 import { acceptInvitation, changeSharing, grantsText, inviteNode, invitePartner, removePartner } from "./partners.js";
+import { sentence } from "../common/notices.js";
 import { optional } from "../common/read-warnings.js";
 import { may, partnerOf, refreshSession } from "../common/session.js";
 import { siteTime } from "../common/time.js";
@@ -23,14 +24,13 @@ import { call } from "../common/write.js";
 /** @typedef {import("./access.js").Token} Token */
 /** @typedef {import("./partners.js").Partner} Partner */
 /** @typedef {import("./partners.js").Share} Share */
-/** @typedef {{cluster: string, current?: boolean, received?: Share[]}} Peer */
+/** @typedef {{cluster: string, current?: boolean, hasRemovedThisCluster?: boolean, received?: Share[]}} Peer */
 /** @typedef {{network: string, anonymous?: boolean, published?: boolean, indoorWithheld?: boolean, principals?: string[], clusters?: {cluster: string, share: Share}[]}} Readers */
 
 const POLL_MS = 3_000;
 
 const content = h("div");
 let loads = 0;
-
 
 /** @type {(micros?: string) => string} */
 const time = (micros) => siteTime(Number(micros) / 1e6);
@@ -116,7 +116,10 @@ function accessSection(tokens, user, networks, keys) {
 const sharesText = (shares = []) => shares.map((share) => share.network + grantsText(share)).join(", ") || "nothing";
 
 /** @type {(peer?: Peer) => string} */
-const connection = (peer) => (peer?.current ? "Connected" : "Not connected");
+function connection(peer) {
+  if (peer?.hasRemovedThisCluster) return "They have ended the partnership. Remove them, or ask for a new invitation.";
+  return peer?.current ? "Connected" : "Not connected";
+}
 
 /** @type {(partner: Partner, peer: Peer | undefined, networks: string[]) => HTMLElement} */
 function partnerEntry(partner, peer, networks) {
@@ -225,7 +228,7 @@ function readerSection(networks = [], partners = [], peers) {
  * @property {boolean} [backlogIsLarger]
  * @property {string} [failure]
  * @property {string} [failingSinceUs]
- * @property {string[]} [warnings]
+ * @property {import("../common/notices.js").Notice[]} [typedNotices]
  */
 
 /** @type {(name: string) => Promise<unknown>} */
@@ -248,7 +251,7 @@ function deliveryEntry(status) {
       `${content} of ${selection.networks.join(", ")}, every ${every}, to ${destination?.url ?? "no destination"}`,
       `${content} waiting: ${backlogIsLarger ? "at least " : ""}${Number(backlog).toLocaleString("en")}`,
       ...(failure ? [`Stopped${since}: its files cannot be made or sent.`, forOperator(failure)] : []),
-      ...(status.warnings ?? []),
+      ...(status.typedNotices ?? []).map((notice) => sentence(notice)),
     ],
     Number(lastSuccessUs) ? `Last sent ${time(lastSuccessUs)}` : "Nothing was sent yet",
     state !== "paused" && button("Try now", () => tryDelivery(name)),
@@ -297,7 +300,9 @@ async function sections() {
 async function peerStates() {
   /** @type {{peers: import("../cluster/events.js").Peer[]} | null} */
   const state = await optional("The states of the partners", ask("pages/cluster"), null);
-  return state && JSON.stringify(state.peers.map(({ cluster, current, trouble }) => [cluster, current, Boolean(trouble)]));
+  return (
+    state && JSON.stringify(state.peers.map(({ cluster, current, trouble }) => [cluster, current, trouble]))
+  );
 }
 
 /** @type {(turn: number, known: string | null) => void} Loads the page again when a partner joins, fails or returns. */

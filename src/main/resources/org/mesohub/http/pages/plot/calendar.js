@@ -84,7 +84,12 @@ export function calendar(days, onOpen) {
       onfocus: () => pictures.matches(":focus-visible") && choose(chosen || (dates.at(-1) ?? "")),
       onclick: (/** @type {{target: SVGElement}} */ { target }) => target.dataset.date && onOpen(target.dataset.date),
     },
-    years.reverse().map((year) => yearPicture(year, days.filter(({ date }) => date.startsWith(year)))),
+    years.reverse().map((year) =>
+      yearPicture(
+        year,
+        days.filter(({ date }) => date.startsWith(year)),
+      ),
+    ),
   );
   return h("div", {}, pictures, status);
 }

@@ -59,10 +59,5 @@ export function reportLinks(context) {
     oninput: () => show(input.value),
     onchange: () => input.reportValidity(),
   });
-  return h(
-    "div",
-    { className: "periods" },
-    h("label", {}, "Month ", input),
-    offered,
-  );
+  return h("div", { className: "periods" }, h("label", {}, "Month ", input), offered);
 }

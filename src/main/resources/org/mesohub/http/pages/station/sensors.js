@@ -1,6 +1,7 @@
 /** The dialogs that list the sensors of a station, and change what one means. */
 
 import { MICROS } from "../common/edits.js";
+import { showDialog } from "../common/dialog.js";
 import { formDialog } from "../common/form.js";
 import { sentence } from "../common/notices.js";
 import { may } from "../common/session.js";
@@ -38,11 +39,25 @@ const BASES = { assumed: "Assumed", answered: "Answered", set: "Corrected", dete
 const period = (from, to, zone) =>
   periodText({ from: Number(from ?? -Infinity) / MICROS, to: Number(to ?? Infinity) / MICROS }, zone);
 
-/** Cells break only between words, and a long heading also at underscores and parentheses. */
-const WHOLE_WORDS = { style: "overflow-wrap: normal" };
-
-/** @type {(title: string) => (string | HTMLElement)[]} */
+/** @type {(title: string) => (string | HTMLElement)[]} A long heading may break at underscores and parentheses. */
 const breakable = (title) => title.split(/(?<=_)|(?=\()/).flatMap((part) => [part, h("wbr")]);
+
+/** @type {(sensor: Sensor, zone: Zone, onChange?: () => void) => HTMLElement} */
+const sensorRow = ({ title, meaning, scale, basis, fromUs, toUs, latest = "", values = "0" }, zone, onChange) =>
+  h(
+    "tr",
+    {},
+    h("th", { scope: "row" }, breakable(title)),
+    h(
+      "td",
+      {},
+      breakable(meaning),
+      scale && `, times ${scale}`,
+      h("small", {}, [BASES[basis], (fromUs || toUs) && period(fromUs, toUs, zone)].filter(Boolean).join(" · ")),
+    ),
+    h("td", { "data-label": "Latest" }, latest, h("small", {}, counted(values, "value"))),
+    h("td", {}, onChange && h("button", { type: "button", ariaLabel: `Change ${title}`, onclick: onChange }, "Change")),
+  );
 
 /**
  * @param {string} key
@@ -57,86 +72,32 @@ export async function sensorsDialog(key, context) {
   const { network, id } = station;
   /** @type {{sensors?: Sensor[], variables: Choice[]}} */
   const { sensors = [], variables } = await call("SensorService/List", { network, station: id });
-  /** @type {HTMLDialogElement} */
-  const dialog = h("dialog", { className: "form-dialog sensors", ariaLabel: "Sensors" });
-  /** @type {Sensor | undefined} */
-  let chosen;
-  /** @param {Sensor} [sensor] */
-  function close(sensor) {
-    chosen = sensor;
-    dialog.close();
-  }
-  const rows = sensors.map((sensor) =>
-    h(
-      "tr",
-      {},
-      h("th", { scope: "row", ...WHOLE_WORDS }, breakable(sensor.title)),
-      h(
-        "td",
-        WHOLE_WORDS,
-        breakable(sensor.meaning),
-        sensor.scale && `, times ${sensor.scale}`,
-        h(
-          "small",
-          {},
-          [BASES[sensor.basis], (sensor.fromUs || sensor.toUs) && period(sensor.fromUs, sensor.toUs, zone)]
-            .filter(Boolean)
-            .join(" · "),
-        ),
-      ),
-      h("td", WHOLE_WORDS, sensor.latest ?? "", h("small", {}, counted(Number(sensor.values ?? 0), "value"))),
-      h(
-        "td",
-        WHOLE_WORDS,
-        may("curate", network) &&
-          h("button", { type: "button", ariaLabel: `Change ${sensor.title}`, onclick: () => close(sensor) }, "Change"),
-      ),
-    ),
-  );
-  dialog.append(
-    h("h2", {}, "Sensors"),
-    h(
+  const curates = may("curate", network);
+  /** @param {(chosen?: string) => void} close takes the position of a sensor, or `gauge` */
+  function content(close) {
+    const headings = ["Heading or field", "Meaning", "Latest", ""].map((text) => h("th", { scope: "col" }, text));
+    const rows = sensors.map((sensor, i) => sensorRow(sensor, zone, curates ? () => close(String(i)) : undefined));
+    return h(
       "div",
       { className: "form" },
       h(
         "div",
         { className: "form-fields" },
-        h(
-          "table",
-          {},
-          h(
-            "thead",
-            {},
-            h(
-              "tr",
-              {},
-              ["Heading or field", "Meaning", "Latest", ""].map((text) =>
-                h("th", { scope: "col", ...WHOLE_WORDS }, text),
-              ),
-            ),
-          ),
-          h("tbody", {}, rows),
-        ),
+        h("table", {}, h("thead", {}, h("tr", {}, headings)), h("tbody", {}, rows)),
       ),
       h(
         "footer",
-        {},
-        may("curate", network) &&
-          gaugeKinds(station).length > 0 &&
-          h("button", { type: "button", onclick: () => dialog.close("gauge") }, "Rain gauge…"),
+        { className: "buttons" },
         h("button", { type: "button", className: "primary", onclick: () => close() }, "Done"),
+        curates &&
+          gaugeKinds(station).length > 0 &&
+          h("button", { type: "button", onclick: () => close("gauge") }, "Rain gauge…"),
       ),
-    ),
-  );
-  addEventListener("hashchange", () => close(), { once: true });
-  document.body.append(dialog);
-  dialog.showModal();
-  await new Promise((resolve) => {
-    dialog.onclose = resolve;
-  });
-  dialog.remove();
-  if (dialog.returnValue === "gauge") return (await gaugeDialog(station)) ? "The rain gauge is declared." : "";
-  return chosen ? changeDialog(chosen, variables, context) : "";
+    );
+  }
+  const chosen = await showDialog("Sensors", content, "sensors");
+  if (chosen === "gauge") return (await gaugeDialog(station)) ? "The rain gauge is declared." : "";
+  return chosen ? changeDialog(sensors[Number(chosen)], variables, context) : "";
 }
 
 /** @type {(done: Record<string, any>, zone: Zone) => string[]} What a change does to the stored values. */

@@ -11,6 +11,7 @@ import {
   numericRows,
   seriesParams,
 } from "../common/series.js";
+import { isPrecipitation } from "../common/statistics.js";
 import { DAY, HOUR, UTC, localDate, localTime, namedZone, startOfDay } from "../common/time.js";
 import { figures, note, quantity } from "../common/widgets.js";
 import { COMPASS, SECTOR_DEGREES, span, variable } from "../common/words.js";
@@ -126,18 +127,31 @@ export function otherDayStart({ zone: id }, zone) {
   return clock === "00:00" ? null : `${clock}${date === localDate(present, zone) ? "" : " yesterday"} (00:00 ${id})`;
 }
 
-/** @type {(health: Health, zone: Zone) => string[][]} */
-function todaysTiles(health, zone) {
+/** @type {(series: Series, health: Health) => boolean} Whether some of today's rain is flagged bad. */
+function lacksRain({ time, columns }, { zone: id }) {
+  const own = namedZone(id) ?? UTC;
+  const start = startOfDay(localDate(now() / 1000, own), own);
+  return columns.some(({ variable: name, bad = [] }) => isPrecipitation(name) && bad.some((row) => time[row] > start));
+}
+
+/** @type {(series: Series, health: Health, zone: Zone) => string[][]} */
+function todaysTiles(series, health, zone) {
   const { today_min: low, today_max: high, today_rain: rain, state, units } = health;
-  const since = `${state === "silent" ? "incomplete, " : ""}since ${otherDayStart(health, zone) ?? "00:00"}`;
+  const since = (/** @type {boolean} */ hasGap) =>
+    `${hasGap || state === "silent" ? "incomplete, " : ""}since ${otherDayStart(health, zone) ?? "00:00"}`;
   return [
     (low ?? high) !== null && [
       "Today's low / high",
       `${quantity(low, units.today_min)} / ${quantity(high, units.today_max)}`,
-      since,
+      since(false),
       "today-extremes",
     ],
-    rain !== null && [variable("today_rain"), quantity(rain, units.today_rain), since, "today-rain"],
+    rain !== null && [
+      variable("today_rain"),
+      quantity(rain, units.today_rain),
+      since(lacksRain(series, health)),
+      "today-rain",
+    ],
   ].filter((figure) => figure !== false);
 }
 
@@ -149,7 +163,7 @@ export function weatherTiles(latest, health, zone, more = []) {
   const values = [...TILES, ...(health?.today_rain == null ? [[PRECIPITATION]] : [])].flatMap((ids) =>
     firstTile(ids, latest, health),
   );
-  const all = [...values, ...(health ? todaysTiles(health, zone) : []), ...more];
+  const all = [...values, ...(health ? todaysTiles(latest.reported, health, zone) : []), ...more];
   if (!all.length) return note("No current values.");
   const tiles = figures(all);
   tiles.classList.add("weather");
