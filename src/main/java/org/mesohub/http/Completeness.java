@@ -6,6 +6,7 @@ import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.http.body.ResponseMetadata;
+import org.mesohub.observation.notice.Argument;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.Noticed;
 import org.mesohub.observation.notice.ReadCode;
@@ -28,6 +29,9 @@ public final class Completeness {
   /** Leaves room for the remedies within the length of a {@link Refusal}. */
   private static final int CAUSES_LENGTH_MAX = 600;
 
+  /** The clusters that a page names. */
+  private static final int NAMED_MAX = 5;
+
   private final String remedies;
   private final Notices notices = new Notices(this::refuseUnlessAllowed);
   private volatile boolean partialAllowed;
@@ -45,7 +49,13 @@ public final class Completeness {
 
     @Override
     public Notice notice() {
-      return ReadCode.ROWS_MISSING.of(causes(peers));
+      String clusters =
+          peers.stream()
+              .map(peer -> "cluster " + peer.cluster())
+              .distinct()
+              .limit(NAMED_MAX)
+              .collect(Collectors.joining(", "));
+      return ReadCode.ROWS_MISSING.of(new Argument.Reworded(causes(peers), Notice.note(clusters)));
     }
   }
 

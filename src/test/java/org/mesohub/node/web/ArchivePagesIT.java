@@ -159,7 +159,7 @@ class ArchivePagesIT {
     browser.awaitText(CONTENT, "2019-01-10 23:00");
     assertThat(view(browser, "table", "140 of 240 rows"))
         .as("a calm has no direction")
-        .contains("2019-01-10 12:00 20 5.14 180", "2019-01-10 11:00 0 0 –");
+        .contains("2019-01-10 12:00 20 180 5.14", "2019-01-10 11:00 0 – 0");
     assertThat(view(browser, "climate", "Normal high"))
         .contains("Highest 20 °C", "Departure +5 °C", "Coverage 50%", "means of 2010–2018");
     assertThat(view(browser, "precipitation", "Accumulated"))
@@ -261,14 +261,14 @@ class ArchivePagesIT {
           .hasSize(1 + 9)
           .startsWith(
               "Network,Station,Time (UTC-07:00),Time (UTC),Temperature (°F),\"Precipitation, 1 h (in)\"",
-              "old,DECADE,2019-01-05 11:00,2019-01-05 18:00,32.0,0.0");
+              "old,DECADE,2019-01-05 11:00,2019-01-05 18:00,32.0,");
       browser.click("#download summary");
       assertThat(download(browser, "DECADE").text().lines()).hasSize(1 + 9);
 
       choose(browser, "zone", "UTC");
       assertThat(linkedFile(browser)).hasSize(1 + 9).first().asString().doesNotContain("07:00");
       choose(browser, "to", "2019-01-05");
-      assertThat(linkedFile(browser)).hasSize(1 + 24);
+      assertThat(linkedFile(browser)).hasSize(1 + 24 + 1);
       choose(browser, "every", "day");
       assertThat(linkedFile(browser).get(1)).contains("2019-01-05,Temperature (°F),32.0,68.0");
       assertThat(browser.complaints()).isEmpty();

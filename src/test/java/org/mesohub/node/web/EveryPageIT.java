@@ -1,6 +1,7 @@
 package org.mesohub.node.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.Json;
@@ -237,7 +238,9 @@ class EveryPageIT {
       visit(away);
       requests.takePaths();
       visit(address);
-      for (String path : requests.takePaths()) {
+      // Any page may look for a revocation at that moment.
+      for (String path :
+          requests.takePaths().stream().filter(not("/pages/session"::equals)).toList()) {
         visit(away);
         String how = Requests.FAILURES.get(turn++ % Requests.FAILURES.size());
         requests.fail(path, how);
@@ -267,6 +270,14 @@ class EveryPageIT {
     }
     visit("map?network=hills@lab");
     assertThat(browser.text("#legend")).contains("a partner does not respond");
+    var user = new User(browser, "desktop", List.of());
+    visit(ALL + ",hills@lab/TOP");
+    user.press("CSV file").sees("No file was saved. Station hills@lab/TOP is unavailable");
+    visit("data?station=farm/PEAR&station=hills@lab/TOP&from=2022-12-31&to=2022-12-31");
+    user.press("Download csv")
+        .sees("No file was saved.", "from cluster lab;")
+        .seesNo("outside these dates");
+    look("a refused file");
     visit(OF_PARTNER);
     assertThat(browser.text("main:not([hidden])"))
         .contains("lab")

@@ -32,7 +32,7 @@ final class Legibility {
         const range = new Range();
         while (texts.nextNode()) {
           const text = texts.currentNode;
-          if (text.parentElement.closest('pre, code, .address, .values, svg') || !text.parentElement.checkVisibility()) continue;
+          if (text.parentElement.closest('pre, code, .address, .values, svg, .technical') || !text.parentElement.checkVisibility()) continue;
           for (const word of text.data.matchAll(/(?<!\\S)\\p{L}{2,16}(?=[.,:;…]?(\\s|$))/gu)) {
             range.setStart(text, word.index);
             range.setEnd(text, word.index + word[0].length);

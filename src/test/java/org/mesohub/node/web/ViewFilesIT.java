@@ -245,6 +245,7 @@ class ViewFilesIT {
             "Time (UTC)",
             pear + " (°F)",
             "'=Plum trees: Temperature (°F)",
+            "Gauge: No values",
             "Marks");
     assertThat(
             file.stream()
@@ -252,7 +253,7 @@ class ViewFilesIT {
                 .map(row -> row.get(1)))
         .containsExactly("2022-11-06 06:00", "2022-11-06 07:00");
     assertThat(file)
-        .contains(List.of("2022-11-06 09:00", "2022-11-06 15:00", "", "", pear + ": bad"));
+        .contains(List.of("2022-11-06 09:00", "2022-11-06 15:00", "", "", "", pear + ": bad"));
 
     try (var workbook = new ReadableWorkbook(save("Excel file", ".xlsx").toFile())) {
       List<Row> rows = workbook.getFirstSheet().read();

@@ -193,6 +193,8 @@ class WorkbookIT {
           farm,A,2020-11-01T04:00Z,1,,,
           farm,A,2020-11-01T06:00Z,10,0,25.4,
           farm,A,2020-11-01T07:00Z,5,,T,
+          farm,C,2020-11-01T00:00Z,1,,5,
+          farm,C,2020-11-02T00:00Z,2,,7,
           farm,B,2020-11-01T06:30:15Z,0,,,1
           farm,B,2020-11-01T07:30Z,15,,,
           other,A,2020-11-01T06:00Z,20,,,
@@ -225,6 +227,9 @@ class WorkbookIT {
           .startsWith(
               "Network,Station,Time (UTC),Temperature (°F),\"Precipitation, 10 min (in)\"",
               "farm,B,2020-11-01 06:30:15,32.0,0.04");
+      assertThat(csv(files, reports.replace("=us", "=metric") + "&station=farm/C"))
+          .as("rain counts on the day on which it fell")
+          .endsWith("farm,C,2020-11-01 00:00,1.0,", "farm,C,2020-11-02 00:00,,7.0");
       assertThat(files.get("/pages/reports?var=air_temperature&to=2000").expect(404).text())
           .contains("choose other dates");
 

@@ -66,11 +66,13 @@ public final class ReadableReports {
                             ? TimeRange.TIME_END_MICROS
                             : RequestZone.bound("to", to, zone, nowMicros)));
     TimeRange widest = RequestZone.widest(from, to, nowMicros).intersect(TimeRange.ALL);
+    TimeRange read =
+        new TimeRange(widest.fromMicros(), widest.toMicros() + 1).intersect(TimeRange.ALL);
     // Other clusters refuse the name of a variable that only files here know.
     boolean areKnown =
         variables.stream().allMatch(id -> VariableDictionary.variable(id).isPresent());
     this.query =
-        Query.builder(StatisticsParams.selection(params).withRange(widest))
+        Query.builder(StatisticsParams.selection(params).withRange(read))
             .variables(areKnown ? params.list("var") : List.of())
             .quality(
                 params.choice("qc", "remove", "keep").equals("keep")
@@ -83,8 +85,14 @@ public final class ReadableReports {
     return query;
   }
 
-  private boolean isInRange(ObservationBatch batch, int row) {
-    return ranges.apply(zones.of(batch.stationAt(row))).contains(batch.timeMicros()[row]);
+  /** As in totals and in a station's table, rain of up to an hour counts before its time. */
+  private boolean isInRange(Column sensor, ObservationBatch batch, int row) {
+    int interval = sensor.intervalSeconds();
+    boolean endsThen =
+        sensor.variable().equals(PlainNames.PRECIPITATION) && interval > 0 && interval <= 3_600;
+    return ranges
+        .apply(zones.of(batch.stationAt(row)))
+        .contains(batch.timeMicros()[row] - (endsThen ? 1 : 0));
   }
 
   /** Finds the sensors that have a value. Used by one thread at a time. */
@@ -112,10 +120,11 @@ public final class ReadableReports {
       List<Cells> cells = reader.read(batch).cells();
       for (int at = found.nextClearBit(0); at < sensors.size(); at = found.nextClearBit(at + 1)) {
         Cells values = cells.get(at);
+        Column sensor = sensors.get(at);
         found.set(
             at,
             IntStream.range(0, batch.rows())
-                .anyMatch(row -> values.has(row) && isInRange(batch, row)));
+                .anyMatch(row -> values.has(row) && isInRange(sensor, batch, row)));
       }
       return found.cardinality() == sensors.size();
     }
@@ -159,35 +168,34 @@ public final class ReadableReports {
       var plain = new int[count];
       int pending = 0;
       for (int row = 0; row < count; row++) {
-        if (!isInRange(batch, row) || !hasValue(values, row)) {
-          continue;
+        boolean hasValue = false;
+        boolean isPlain = true;
+        for (int at = 0; at < sensors.size(); at++) {
+          if (values.get(at).has(row)) {
+            boolean counts = isInRange(sensors.get(at), batch, row);
+            hasValue |= counts;
+            isPlain &= counts && !Trace.is(sensors.get(at), values.get(at).number(row));
+          }
         }
-        if (hasTrace(values, row)) {
+        if (hasValue && isPlain) {
+          plain[pending++] = row;
+        } else if (hasValue) {
           writer.rows(all.gather(plain, pending), out);
           pending = 0;
-          writer.rows(withTraces(all.gather(new int[] {row}, 1)), out);
-        } else {
-          plain[pending++] = row;
+          writer.rows(special(all, batch, row), out);
         }
       }
       writer.rows(all.gather(plain, pending), out);
     }
 
-    private static boolean hasValue(List<Cells> values, int row) {
-      return values.stream().anyMatch(cells -> cells.has(row));
-    }
-
-    private boolean hasTrace(List<Cells> values, int row) {
-      return IntStream.range(0, sensors.size())
-          .anyMatch(at -> Trace.is(sensors.get(at), values.get(at).number(row)));
-    }
-
-    /** One row with {@code T} for the code of a trace. */
-    private Rows withTraces(Rows row) {
-      var cells = new ArrayList<>(row.cells());
+    /** One row with {@code T} for the code of a trace, and without the values of other periods. */
+    private Rows special(Rows all, ObservationBatch batch, int row) {
+      var cells = new ArrayList<>(all.gather(new int[] {row}, 1).cells());
       int first = cells.size() - sensors.size();
       for (int at = 0; at < sensors.size(); at++) {
-        if (Trace.is(sensors.get(at), cells.get(first + at).number(0))) {
+        if (!isInRange(sensors.get(at), batch, row)) {
+          cells.set(first + at, Cells.texts(1, any -> ""));
+        } else if (Trace.is(sensors.get(at), cells.get(first + at).number(0))) {
           cells.set(first + at, Cells.texts(1, any -> "T"));
         }
       }

@@ -24,13 +24,7 @@ import org.mesohub.weather.statistics.StatisticsRow;
 /** The default statistics as a file for people, with a row for each station, sensor and period. */
 public final class ReadableStatistics {
   private static final Map<String, String> HEADINGS =
-      Map.of(
-          "min", "Minimum",
-          "max", "Maximum",
-          "mean", "Mean",
-          "sum", "Total",
-          "count", "Number of values",
-          "max_hours", "Hours in which the maximum fell");
+      Map.of("min", "Minimum", "max", "Maximum", "mean", "Mean", "sum", "Total");
 
   private static final Map<String, String> OF_DAYS =
       Map.of("min", "daily low", "max", "daily high", "mean", "daily mean");

@@ -258,8 +258,8 @@ export function measuredView(id, context) {
     return [
       ...quality.flat(),
       note(
-        id === "air_temperature" &&
-          "The figures are of the readings. A report's highs and lows also include reported extremes.",
+        stations.some(({ variables }) => variables.includes(`${id}_maximum`) || variables.includes(`${id}_minimum`)) &&
+          "Lowest and Highest include the extremes that a station reports between its readings, which are not drawn.",
       ),
     ];
   }

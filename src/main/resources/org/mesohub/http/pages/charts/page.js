@@ -13,12 +13,11 @@ import { exportSection } from "../plot/export.js";
 import { whileLate } from "../common/late.js";
 import { formatTarget, parseTarget } from "../plot/marks.js";
 import { dragHint } from "../plot/meteogram.js";
-import { noticeText } from "../common/notices.js";
 import { PeriodEditor } from "../plot/period-form.js";
 import { latestReport, requestedRange, resolution, wholeDays } from "../common/range.js";
 import { sitedAt } from "../common/search.js";
 import { PRECIPITATION, SITE_VARIABLES, numericVariables, withDays } from "../common/series.js";
-import { NotFound, findStation } from "../station/find.js";
+import { NotFound, Unavailable, findStation } from "../station/find.js";
 import { isPrecipitation, isSeriesOf, quantityOf } from "../common/statistics.js";
 import { DAY, chosenZone, iso, periodText, stationZone } from "../common/time.js";
 import { emptyState, errorMessage, note, replaceContent } from "../common/widgets.js";
@@ -44,7 +43,7 @@ let current = null;
 
 /**
  * The stations that a list names, and why the other keys are not drawn.
- * @type {(list: string, signal: AbortSignal) => Promise<{stations: Station[], omitted: Map<string, string>}>}
+ * @type {(list: string, signal: AbortSignal) => Promise<{stations: Station[], omitted: Map<string, Error>}>}
  */
 async function findStations(list, signal) {
   const omitted = new Map();
@@ -52,14 +51,14 @@ async function findStations(list, signal) {
     keysIn(list).map((key) =>
       findStation(key, signal, async () => false).catch((failure) => {
         if (!(failure instanceof NotFound || (failure instanceof Refused && failure.status === 403))) throw failure;
-        omitted.set(key, noticeText(failure));
+        omitted.set(key, failure);
         return [];
       }),
     ),
   );
   const stations = [...new Map(found.flat().map((station) => [station.key, station])).values()];
   for (const { key } of stations.splice(STATIONS_MAX))
-    omitted.set(key, `Station ${key} is not shown, because a chart holds ${STATIONS_MAX} stations.`);
+    omitted.set(key, new Error(`Station ${key} is not shown, because a chart holds ${STATIONS_MAX} stations.`));
   return { stations, omitted };
 }
 
@@ -181,9 +180,10 @@ async function update(shown, signal) {
   controls.showDetails(rendered, state.sensor);
   showPartial("charts-page", [...(search?.peers ?? []), ...context.peers]);
   const { sheet } = rendered;
+  const outage = [...omitted.values()].find((failure) => failure instanceof Unavailable); // a file must not lack a station
   const source = {
     subject: (TOTALS.get(state.variable)?.label ?? variable(state.variable)).toLowerCase(),
-    render: (/** @type {Context} */ own) => viewOf(own).render(),
+    render: (/** @type {Context} */ own) => (outage ? Promise.reject(outage) : viewOf(own).render()),
     address: chartsAddress,
     sheet,
   };

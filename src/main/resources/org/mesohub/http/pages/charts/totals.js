@@ -191,11 +191,13 @@ export function totalsView({ index, label, inputs, hasBase, hasCap, unit: ownUni
   const first = localDate(range.from, zone);
   const [last] = [localDate(range.to, zone), addDays(localDate(now() / 1000, zone), -1)].sort();
   const restart = `${Number(first.slice(0, 4)) + 1}${first.slice(4).replace("-02-29", "-02-28")}`;
-  const problem =
-    (last < first && "Totals count whole days, and none of these is over. Choose an earlier first day.") ||
-    (last >= restart && "Totals run for at most a year. Choose a later first day, or an earlier last day.");
   const chosenBase = hasBase ? inUnits(state.base, units) : "";
   const cap = hasCap && chosenBase ? inUnits(state.cap, units) : "";
+  const problem =
+    (Number.parseFloat(cap) <= Number.parseFloat(chosenBase) &&
+      "The cap must be above the base. Change one of them.") ||
+    (last < first && "Totals count whole days, and none of these is over. Choose an earlier first day.") ||
+    (last >= restart && "Totals run for at most a year. Choose a later first day, or an earlier last day.");
   const params = {
     index: index + chosenBase + (cap && `-${cap}`),
     every: "day",
@@ -209,7 +211,7 @@ export function totalsView({ index, label, inputs, hasBase, hasCap, unit: ownUni
   const load = memoized((station) => season(station, params, context).catch(withoutInput));
 
   async function render() {
-    if (problem) return { elements: [emptyState(problem)] };
+    if (problem) return { elements: [emptyState(problem)], base: chosenBase.slice(0, -1), cap: cap.slice(0, -1) };
     const { stations } = context;
     const all = await Promise.all(stations.map(load));
     const column = all.find((one) => one.column)?.column ?? "";

@@ -87,7 +87,7 @@ function saving(link, make, download) {
       saveBlob(await make(), download);
       status.replaceChildren();
     } catch (failure) {
-      status.replaceChildren(errorMessage(failure));
+      status.replaceChildren("No file was saved.", errorMessage(failure));
     }
     link.ariaBusy = null;
   }

@@ -239,7 +239,13 @@ function result({ stations, variables, namesakes }, chosen, options, findings) {
       wanted.map(({ id }) => id),
       options,
     ),
-    ...outside.map(({ key }) => errorMessage(`The record of ${key} is outside these dates.`)),
+    ...outside.map(({ key, last }) =>
+      errorMessage(
+        last === null
+          ? `No report of ${key} is available here at present.`
+          : `The record of ${key} is outside these dates.`,
+      ),
+    ),
     ...([from, to].some(isInstant)
       ? [
           note(

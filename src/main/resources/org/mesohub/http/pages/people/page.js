@@ -187,7 +187,8 @@ function readerSection(networks = [], partners = [], peers) {
         anonymous
           ? [
               h("b", {}, "Everyone, without signing in"),
-              h("p", {}, indoorWithheld ? "Indoor sensors are withheld." : "Indoor sensors are public too."),
+              !partnerOf(network) &&
+                h("p", {}, indoorWithheld ? "Indoor sensors are withheld." : "Indoor sensors are public too."),
             ]
           : principals.join(", "),
       ),
@@ -300,9 +301,7 @@ async function sections() {
 async function peerStates() {
   /** @type {{peers: import("../cluster/events.js").Peer[]} | null} */
   const state = await optional("The states of the partners", ask("pages/cluster"), null);
-  return (
-    state && JSON.stringify(state.peers.map(({ cluster, current, trouble }) => [cluster, current, trouble]))
-  );
+  return state && JSON.stringify(state.peers.map(({ cluster, current, trouble }) => [cluster, current, trouble]));
 }
 
 /** @type {(turn: number, known: string | null) => void} Loads the page again when a partner joins, fails or returns. */

@@ -1,6 +1,7 @@
 /** What can be taken away from a view: its table, its files and its link. All have its stations, period, zone and units. */
 
 import { missingClusters, post } from "../common/ask.js";
+import { ownerOf } from "./columns.js";
 import { csv } from "../common/csv.js";
 import { copyable } from "../common/form.js";
 import { nameOf } from "../common/names.js";
@@ -29,6 +30,17 @@ export function fixedRange({ range, zone }) {
     : { from: iso(range.from), to: iso(range.to) };
 }
 
+/** @type {(sheet: import("./sheet.js").Sheet, context: Context) => import("./sheet.js").Sheet} One without values has an empty column. */
+function withAllStations({ rows, columns }, context) {
+  const lacking = context.stations
+    .map((station) => ownerOf(station, context))
+    .filter((name) => !columns.some(({ station }) => station === name));
+  return {
+    rows,
+    columns: [...columns, ...lacking.map((station) => ({ station, label: "No values", unit: "", cells: new Map() }))],
+  };
+}
+
 /** @type {(source: Source, context: Context) => Promise<ReturnType<typeof fileTable>>} Fails rather than lack a cluster's rows. */
 async function contentOf({ render }, context) {
   /** @type {Context} A refresh of the page aborts the signal of the view. */
@@ -37,7 +49,7 @@ async function contentOf({ render }, context) {
   const missing = missingClusters(own.peers);
   if (missing.length)
     throw new Error(`The file would lack the data of ${missing.join(", ")}, which does not respond. Try again later.`);
-  const table = sheet && fileTable(sheet, context.zone);
+  const table = sheet && fileTable(withAllStations(sheet, context), context.zone);
   if (!table?.rows.length) throw new Error("There are no data in this period. Choose another.");
   return table;
 }

@@ -221,7 +221,7 @@ export function periodForm(selection, context, onClose) {
 
   function showExtent() {
     const days = daysOf(range, zone);
-    const values = days ? "whole days, with all that the daily summary assigns to them." : countText(affected());
+    const values = days ? "whole days, with their highs, lows and totals." : countText(affected());
     extent.textContent = `${periodText(days ?? range, zone)}, ${(days ? stationZone(chosen().station) : zone).label}: ${values}${range.to === Infinity ? " Later reports are included until you end it under History." : ""}`;
   }
 
@@ -347,7 +347,7 @@ export function periodForm(selection, context, onClose) {
         ...change(),
       },
     ];
-    const done = `${nameOf(target())} ${action === "flag" ? `flagged ${grade.value.toLowerCase()}` : "adjusted"}: ${periodText(period, zone)}.`;
+    const done = `${nameOf(target())} ${action === "flag" ? `flagged ${grade.value.toLowerCase()}` : "adjusted"}: ${periodText(period, zone)}.${action === "flag" ? "" : ` ${operations(chosen())[operation.value]}: ${amount.value}.`}`;
     form.ariaBusy = "true";
     try {
       const warnings = warned ? [] : warningsOf(await call("StationService/Edit", { edits, dryRun: true }));
