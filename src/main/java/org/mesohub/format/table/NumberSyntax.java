@@ -183,7 +183,7 @@ public final class NumberSyntax {
     if (sawComma != sawPoint) {
       return thousands;
     }
-    fault = "may be %s or %s: pass --decimal . or --decimal ,".formatted(fraction, thousands);
+    fault = "may be %s or %s: state the decimal mark".formatted(fraction, thousands);
     return null;
   }
 

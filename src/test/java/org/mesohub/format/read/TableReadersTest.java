@@ -311,8 +311,8 @@ public class TableReadersTest {
     assertThat(summed.rows()).hasSize(1);
     assertThat(summed.reasons())
         .containsExactly(
-            "time 'Total' is not a date yyyy-MM-dd HH:mm:ss; another form needs --time-format",
-            "time '' is not a date yyyy-MM-dd HH:mm:ss; another form needs --time-format");
+            "time 'Total' is not a date yyyy-MM-dd HH:mm:ss; check it, or state its time format",
+            "time '' is not a date yyyy-MM-dd HH:mm:ss; check it, or state its time format");
     Collected named =
         read(
             SourceHints.NONE.withMapping("station:a\ntime=t\nTMPF=b"),

@@ -74,7 +74,7 @@ class CellsTest {
     TextInput input = column("rain_mm", "1,016");
 
     assertThat(input.read().cellReasons())
-        .containsExactly("rain_mm '1,016' may be 1.016 or 1016: pass --decimal . or --decimal ,");
+        .containsExactly("rain_mm '1,016' may be 1.016 or 1016: state the decimal mark");
     assertThat(values(input.decimal(",").read())).containsExactly("1.016");
   }
 

@@ -143,7 +143,7 @@ public final class MetarReader extends LineReader {
       CodedReport report = block.get(i);
       if (!TimeRange.ALL.contains(times[i])) {
         String reason = "the month of the other reports has no day " + report.day();
-        rejects.add(report.line(), reason + "; check --date", report.text());
+        rejects.add(report.line(), reason + "; check the date that was given", report.text());
         continue;
       }
       var key = new Key(report.station(), times[i]);

@@ -70,7 +70,7 @@ public final class CommonTimeSyntax implements TimeSyntax {
   @Override
   public String expected() {
     return order == null || order == DateOrder.YEAR_FIRST
-        ? "a date yyyy-MM-dd HH:mm:ss; another form needs --time-format"
+        ? "a date yyyy-MM-dd HH:mm:ss; check it, or state its time format"
         : "a date in the order " + order.description() + ", like the others";
   }
 }

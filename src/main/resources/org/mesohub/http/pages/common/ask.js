@@ -56,6 +56,7 @@ async function refusal(response) {
  */
 export async function send(address, options = {}) {
   const response = await fetch(address, options).catch((failure) => {
+    if (failure.name === "TimeoutError") throw new Refused(504, "");
     throw failure.name === "AbortError" ? failure : unreachable();
   });
   if (!response.ok) throw await refusal(response);
