@@ -263,7 +263,7 @@ class ManyFilesIT {
             public void write(byte[] line) {
               writeBytes(line);
               if (toString(StandardCharsets.UTF_8).contains("020.csv") && running.remove(leader)) {
-                leader.close();
+                leader.abandon(); // later files are under way
               }
             }
           };
