@@ -213,6 +213,8 @@ public final class AlertService implements Alerts {
     readRules(parts.catalogue().state().registers());
     if (!names().contains(name)) {
       forget(name);
+    } else {
+      round(); // every row that arrives after the answer is then new to the rule
     }
     return text.toString();
   }
@@ -342,6 +344,17 @@ public final class AlertService implements Alerts {
   private void tick() {
     long started = System.nanoTime();
     try {
+      round();
+    } finally {
+      long restMs = REST_FACTOR * NANOSECONDS.toMillis(System.nanoTime() - started);
+      if (!closing) {
+        thread.schedule(this::tick, rest(restMs), MILLISECONDS);
+      }
+    }
+  }
+
+  private void round() {
+    try {
       readRules(parts.catalogue().state().registers());
       time.advance(!parts.catalogue().status().leaderId().isEmpty());
       if (parts.isLeader().getAsBoolean()) {
@@ -354,11 +367,6 @@ public final class AlertService implements Alerts {
       }
     } catch (RuntimeException e) {
       names().forEach(name -> failed(name, e));
-    } finally {
-      long restMs = REST_FACTOR * NANOSECONDS.toMillis(System.nanoTime() - started);
-      if (!closing) {
-        thread.schedule(this::tick, rest(restMs), MILLISECONDS);
-      }
     }
     publish();
   }
