@@ -367,7 +367,8 @@ class AlertsIT {
             "the refusal",
             () -> assertThat(client.ok("alerts")).endsWith(",2,mail nobody@example.org\n"));
       }
-      assertThat(testResult(yaml.replace("authority: ca.pem,", ""))).contains("not from a trusted authority");
+      assertThat(testResult(yaml.replace("authority: ca.pem,", "")))
+          .contains("not from a trusted authority");
       assertThat(testResult(yaml.replace("SECRET", "wrong"))).contains("535");
     } finally {
       smtp.destroy();
