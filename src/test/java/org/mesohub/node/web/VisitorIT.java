@@ -387,7 +387,7 @@ class VisitorIT {
           .press("Add alert")
           .choose("Kind", "Other variable")
           .choose("Variable", "A column of your own");
-      user.fill("Column name", "Channel1 temperature")
+      user.fill("Column name", "Channel 1 temperature")
           .choose("Is", "Below")
           .fill("Threshold (°F)", "40")
           .press("Save");
