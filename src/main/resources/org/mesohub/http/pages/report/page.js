@@ -14,6 +14,7 @@ let pending;
 function fill(element, html) {
   // The Content-Security-Policy forbids the report's style elements, so their rules are adopted.
   const [, ofDocument, ofReport, markup] = /<style>(.*?)<\/style>\s*<style>(.*?)<\/style>(.*)/s.exec(html) ?? [];
+  if (markup === undefined) throw new SyntaxError("The response to report.html is not a report.");
   const report = new DOMParser().parseFromString(markup, "text/html");
   sheet.replaceSync(`${ofDocument} #${element.id} { ${ofReport} }`);
   document.adoptedStyleSheets = [sheet];
