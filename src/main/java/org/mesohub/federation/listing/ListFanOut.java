@@ -122,18 +122,14 @@ public record ListFanOut(
       long deadlineNanos,
       Consumer<ListCall<?, R>> onStart) {
     // Requests that do not need a hung peer may be waiting for the list of all stations.
-    long limitMillis =
-        tracker.isDown() && tracker.isStreaming()
-            ? PeerTracker.SILENCE_MAX.toMillis()
-            : Long.MAX_VALUE;
-    Duration timeout = Duration.ofMillis(Math.min(limitMillis, relayed.patienceMillis()));
+    boolean seemsHung = tracker.isDown() && tracker.isStreaming();
     return peers.request(
         tracker,
         names,
         listing.method(),
         FederationCodec.write(relayed),
-        new WaitBudget(vertx, timeout, deadlineNanos),
-        onStart,
+        new WaitBudget(vertx, Duration.ofMillis(relayed.patienceMillis()), deadlineNanos),
+        seemsHung ? onStart.andThen(call -> call.failUnlessHeard(vertx, tracker)) : onStart,
         messages -> decode(listing, tracker, messages));
   }
 

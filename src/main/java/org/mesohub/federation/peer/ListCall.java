@@ -93,6 +93,24 @@ public final class ListCall<Q, R extends Message> {
     }
   }
 
+  /**
+   * Fails the call early unless the peer gives a sign of life within {@link
+   * PeerTracker#SILENCE_MAX}. A peer also seems hung after a pause of this node, and then needs its
+   * usual time to respond.
+   */
+  public void failUnlessHeard(Vertx vertx, PeerTracker peer) {
+    long sentNanos = System.nanoTime();
+    long timer =
+        vertx.setTimer(
+            PeerTracker.SILENCE_MAX.toMillis(),
+            id -> {
+              if (peer.isSilentSince(sentNanos)) {
+                close(new PeerFailure(State.TIMEOUT, "it has not responded", true));
+              }
+            });
+    result.future().onComplete(ended -> vertx.cancelTimer(timer));
+  }
+
   /** Cancels the call; has no effect once it has ended. */
   public void close() {
     close(new PeerFailure(State.TIMEOUT, "the request was cancelled"));

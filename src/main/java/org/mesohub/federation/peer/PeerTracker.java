@@ -385,7 +385,11 @@ public final class PeerTracker {
    * Records that a read barrier got no response. The peer is down unless it was heard meanwhile.
    */
   public synchronized void onUnconfirmed(long sentNanos) {
-    unresponsive |= lastContactNanos - sentNanos < 0;
+    unresponsive |= isSilentSince(sentNanos);
+  }
+
+  boolean isSilentSince(long nanos) {
+    return lastContactNanos - nanos < 0;
   }
 
   /** Whether the peer is stopped, hung or unreachable, or refuses this cluster. */

@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.Listed;
+import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.RelayedList;
 import org.mesohub.api.RelayedQuery;
 import org.mesohub.api.routing.Share;
@@ -122,6 +123,41 @@ class PeerCallsIT {
             call -> {},
             messages -> Listed.own(List.of())));
     assertThat(timeout.get(PATIENCE_S, TimeUnit.SECONDS)).matches("[0-9]+[mun]");
+  }
+
+  @Test
+  void a_list_of_a_peer_that_seems_hung_is_awaited_only_if_the_peer_is_heard() throws Exception {
+    var held = new CompletableFuture<HttpServerRequest>();
+    PeerTracker heard = book(Dial.BOTH, serve(request -> held.complete(request.pause())));
+    PeerTracker silent = book(Dial.BOTH, serve(request -> {}));
+    var ofHeard = new CompletableFuture<Listed<Object>>();
+    var ofSilent = new CompletableFuture<Listed<Object>>();
+    vertx.runOnContext(turn -> {
+      listUnlessSilent(heard).onSuccess(ofHeard::complete);
+      heard.onConfirmed(false);
+      listUnlessSilent(silent).onSuccess(ofSilent::complete);
+    });
+
+    assertThat(ofSilent.get(PATIENCE_S, TimeUnit.SECONDS).peers())
+        .singleElement()
+        .matches(outcome -> outcome.state() == PeerOutcome.State.TIMEOUT);
+    HttpServerRequest request = held.get(PATIENCE_S, TimeUnit.SECONDS);
+    nothing(request);
+    request.resume();
+    assertThat(ofHeard.get(PATIENCE_S, TimeUnit.SECONDS).peers()).isEmpty();
+  }
+
+  private Future<Listed<Object>> listUnlessSilent(PeerTracker peer) {
+    return new PeerListClient(
+            vertx, "here", Map.of("peer", new PeerClient(vertx, peer.peer(), null)))
+        .request(
+            peer,
+            peer.names(),
+            FederationServiceGrpcClient.Stations,
+            FederationCodec.write(new RelayedList(TICKET, TWO_DAYS, 0)),
+            new WaitBudget(vertx, Duration.ofHours(1), WaitBudget.NO_DEADLINE),
+            call -> call.failUnlessHeard(vertx, peer),
+            messages -> Listed.own(List.of()));
   }
 
   /** One node of it takes connections and answers nothing, as when it is stopped. */
