@@ -2,12 +2,16 @@ package org.mesohub.storage.catalog;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.CommitRows;
+import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.v1.Restoration;
 
 /**
- * The restores in the history of a catalogue. Each skips the numbers of the commits that it may
- * have lost. Immutable.
+ * The restores and recoveries in the history of a catalogue. Each skips the numbers of the commits
+ * that it may have lost. Immutable.
  *
  * @param list oldest first
  */
@@ -16,6 +20,42 @@ public record Restorations(List<Restoration> list) {
 
   public Restorations {
     list = List.copyOf(list);
+  }
+
+  /**
+   * What was salvaged of a catalogue, with the commit of its recovery.
+   *
+   * @param knownCommit the highest commit of which there is any trace
+   */
+  public static CatalogueState recover(CatalogueState salvaged, long knownCommit, long nowMicros) {
+    var entry = Entry.newBuilder().setCommitRows(CommitRows.getDefaultInstance());
+    entry.getRecordBuilder().setKind(CommitRecord.Kind.RESTORE);
+    return record(salvaged, skip(salvaged, knownCommit, nowMicros), entry.build());
+  }
+
+  /**
+   * Begins the commit that follows an earlier state. Nothing knows for certain how many commits
+   * followed that state, or an earlier return to it. So the number is the time in milliseconds,
+   * which exceeds them unless a cluster has averaged 1,000 commits a second since then.
+   */
+  static CatalogueState skip(CatalogueState earlier, long knownCommit, long nowMicros) {
+    long micros = Math.max(nowMicros, earlier.timeMicros());
+    long unused = Math.max(knownCommit, earlier.commit()) + 1;
+    return earlier.at(micros).committedAs(Math.max(TimeUnit.MICROSECONDS.toMillis(micros), unused));
+  }
+
+  /** Ends the commit that {@link #skip} began. */
+  static CatalogueState record(CatalogueState earlier, CatalogueState next, Entry entry) {
+    Restoration restoration =
+        Restoration.newBuilder()
+            .setCluster(earlier.clusterId())
+            .setBackupCommit(earlier.commit())
+            .setBackupTimeUs(earlier.timeMicros())
+            .setCommit(next.commit())
+            .setTimeUs(next.timeMicros())
+            .build();
+    CommitRecord record = CommitRecords.of(entry, next.commit(), next.timeMicros());
+    return next.withRetention(next.retention().recorded(record).restored(restoration));
   }
 
   Restorations plus(Restoration next) {
@@ -44,7 +84,7 @@ public record Restorations(List<Restoration> list) {
   }
 
   private static String describe(Restoration one) {
-    return "it was lost when the cluster was restored from a backup of commit %d; the next commit is %d"
+    return "it was lost when the cluster was restored to commit %d; the next commit is %d"
         .formatted(one.getBackupCommit(), one.getCommit());
   }
 

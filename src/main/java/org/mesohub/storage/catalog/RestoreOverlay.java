@@ -14,7 +14,6 @@ import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.CommitRows;
 import org.mesohub.proto.internal.v1.EditsDelta;
 import org.mesohub.proto.internal.v1.Entry;
-import org.mesohub.proto.v1.Restoration;
 import org.mesohub.storage.segment.ChunkId;
 import org.pcollections.TreePMap;
 
@@ -94,20 +93,12 @@ public final class RestoreOverlay {
   /**
    * The backup with one more commit, and with the put tokens of both catalogues.
    *
-   * <p>Nothing here knows how many commits followed the backup, or an earlier restore of it. So the
-   * number is the time of {@code here} in milliseconds, which exceeds them unless a cluster has
-   * averaged 1,000 commits a second since it was restored.
-   *
    * @param rows the rows of {@code here}, compared with the backup
    * @param stationPages the descriptions of both, and the pages of their edits
    */
   public static CatalogueState of(
       CatalogueState here, CatalogueState backup, CommitRows rows, List<ChunkId> stationPages) {
-    long micros = Math.max(here.timeMicros(), backup.timeMicros());
-    long number =
-        Math.max(
-            TimeUnit.MICROSECONDS.toMillis(micros), Math.max(here.commit(), backup.commit()) + 1);
-    CatalogueState next = backup.at(micros).committedAs(number);
+    CatalogueState next = Restorations.skip(backup, here.commit(), here.timeMicros());
     next = Catalogue.withRun(next, rows).withStationPages(stationPages);
     EditsDelta edits = newEdits(here.edits(), backup.edits());
     if (edits.getBatchesCount() > 0) {
@@ -132,18 +123,9 @@ public final class RestoreOverlay {
     } else {
       entry.getRecordBuilder().setKind(CommitRecord.Kind.RESTORE);
     }
-    CommitRecord record = CommitRecords.of(entry.build(), number, micros);
-    Restoration restoration =
-        Restoration.newBuilder()
-            .setCluster(backup.clusterId())
-            .setBackupCommit(backup.commit())
-            .setBackupTimeUs(backup.timeMicros())
-            .setCommit(number)
-            .setTimeUs(micros)
-            .build();
-    return next.withDays(days)
-        .withTokens(next.tokens().expire(next.timeMicros()).plusAbsent(here.tokens()))
-        .withRetention(next.retention().recorded(record).restored(restoration));
+    return Restorations.record(backup, next, entry.build())
+        .withDays(days)
+        .withTokens(next.tokens().expire(next.timeMicros()).plusAbsent(here.tokens()));
   }
 
   /** Both have a batch if the catalogue was restored from an earlier generation of the backup. */

@@ -244,9 +244,11 @@ final class DamageMatrix implements AutoCloseable {
         RecoveryRig.run(node, "recover", "--from", folder.resolve("backup").toString()).succeeded();
       }
       assertThat(serves(node, commit)).as(plan).isTrue();
-      goesOn(node, commit);
+      long recovered = node.status().getCommit();
+      assertThat(recovered).as("no number is used again").isGreaterThanOrEqualTo(last());
+      goesOn(node, recovered);
       node.restart();
-      assertThat(node.status().getCommit()).isEqualTo(commit + 1);
+      assertThat(node.status().getCommit()).isEqualTo(recovered + 1);
     }
     return lacksChunks
         ? Outcome.REPAIRED_FROM_BACKUP
@@ -266,7 +268,7 @@ final class DamageMatrix implements AutoCloseable {
     }
   }
 
-  private static void goesOn(NodeFixture node, int commit) {
+  private static void goesOn(NodeFixture node, long commit) {
     assertThat(node.put(RecoveryRig.file("NEW", 1, 2)).getCommit()).isEqualTo(commit + 1);
   }
 

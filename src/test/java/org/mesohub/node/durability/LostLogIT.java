@@ -148,6 +148,10 @@ class LostLogIT {
     try (var node = start(config)) {
       assertThat(all(node)).hasSize(5);
       node.put(file("D", 3, 2));
+      assertThat(RecoveryRig.run(node, "get", "--count", "--as-of", "1").succeeded().out().strip())
+          .isEqualTo("5");
+      assertThat(RecoveryRig.run(node, "get", "--count", "--as-of", "2").err())
+          .contains("it was lost when the cluster was restored to commit 1");
       node.compact(); // collects garbage, which the chunks of commit 2 would be
       assertThat(RecoveryRig.metric(node, "mesohub_set_aside_logs")).isEqualTo(1);
       assertThat(RecoveryRig.run(node, "status").succeeded().out())

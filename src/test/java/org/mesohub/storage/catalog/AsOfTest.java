@@ -117,7 +117,7 @@ class AsOfTest {
     assertThatThrownBy(() -> at(21 * HOUR))
         .isInstanceOf(InvalidQueryException.class)
         .hasMessageContaining(
-            "it was lost when the cluster was restored from a backup of commit 3");
+            "it was lost when the cluster was restored to commit 3");
     assertThat(at(40 * HOUR).commit()).isEqualTo(state.commit());
   }
 

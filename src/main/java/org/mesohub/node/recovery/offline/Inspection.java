@@ -27,6 +27,7 @@ import org.mesohub.observation.ClockReading;
 import org.mesohub.observation.Day;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.catalog.FutureTimes;
+import org.mesohub.storage.catalog.Restorations;
 import org.mesohub.storage.placement.Member;
 import org.mesohub.storage.placement.Members;
 import org.mesohub.storage.placement.Roster;
@@ -228,6 +229,12 @@ final class Inspection {
       actions.add("end the invitations that have not been used");
       var times = new FutureTimes(nowMicros, new FutureSettings(nowMicros));
       image = new CatalogueImage(image.history(), times.mend(image.state()));
+    }
+    boolean mayLoseCommits = hasOthers || !damage.isEmpty() || otherLog != null;
+    if (mayLoseCommits && !choice.isEmpty()) {
+      actions.add("skip the commit numbers that may have been used");
+      CatalogueState state = Restorations.recover(image.state(), evidence.lastCommit(), nowMicros);
+      image = new CatalogueImage(image.history(), state);
     }
     return Optional.of(NewLog.image(image, log.clusterId(), term, members, roster, Instant.now()));
   }

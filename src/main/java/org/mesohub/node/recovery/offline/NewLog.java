@@ -38,7 +38,7 @@ final class NewLog {
     CatalogueState state =
         apply(
             recovered.state(), Entry.newBuilder().setInit(Init.newBuilder().setCluster(clusterId)));
-    // Commit numbers may be used again: peers must not resume from their cursors.
+    // Peers may have read commits that are lost, so they must not resume from their cursors.
     Registers.Value identity = state.registers().get(Registers.CLUSTER_IDENTITY);
     if (identity != null) {
       state =

@@ -35,7 +35,7 @@ const TITLES = {
   object: "Changed the stored file",
   repair: "Dropped lost data",
   rename: "Renamed a network",
-  restore: "Restored a backup",
+  restore: "Restored a backup, or recovered the store",
 };
 
 const zone = siteZone();
