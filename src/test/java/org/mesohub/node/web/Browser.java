@@ -17,7 +17,14 @@ import org.mesohub.node.ClientPrograms;
 
 /** One page in a browser context of its own, driven by the DevTools protocol. */
 final class Browser implements AutoCloseable {
+  /** Whether tests save screenshots, which a phone then draws with twice the pixels. */
+  static final boolean SAVES_SCREENSHOTS = Boolean.getBoolean("browser.screenshots");
+
   private static final long POLL_MS = 20;
+
+  /** Polls slow down, because each takes processor time from the work that it waits for. */
+  private static final long POLL_MS_MAX = 250;
+
   private static final long WAIT_S = Long.getLong("browser.wait", Chromium.TIMEOUT_S);
 
   /** A finger that is lifted while it moves starts a fling, and the next tap only stops that. */
@@ -74,11 +81,15 @@ final class Browser implements AutoCloseable {
   /** One line for each element with a serious or critical violation. */
   private static final String VIOLATIONS =
       """
-      axe.run({ resultTypes: ['violations'], preload: false }).then(({ violations }) => violations
+      axe.run({ resultTypes: ['violations'], preload: false, ...%s }).then(({ violations }) => violations
         .filter(({ impact }) => ['serious', 'critical'].includes(impact))
         .flatMap(({ id, nodes }) => nodes.map((node) => `${id} at ${node.target}: ${node.failureSummary}`))
         .join('\\n'))
       """;
+
+  /** The rules of axe-core whose result depends on the colour scheme. */
+  private static final String RULES_OF_COLOUR =
+      "{ runOnly: ['color-contrast', 'link-in-text-block'] }";
 
   private final List<String> complaints = new CopyOnWriteArrayList<>();
   private final Chromium chromium;
@@ -179,9 +190,10 @@ final class Browser implements AutoCloseable {
   }
 
   private void emulateScreen(int width, int height) throws Exception {
+    int scale = SAVES_SCREENSHOTS ? 2 : 1;
     call(
         "Emulation.setDeviceMetricsOverride",
-        JsonObject.of("width", width, "height", height, "deviceScaleFactor", 2, "mobile", true));
+        JsonObject.of("width", width, "height", height, "deviceScaleFactor", scale, "mobile", true));
   }
 
   /** Sets the preferred colour scheme. */
@@ -200,9 +212,11 @@ final class Browser implements AutoCloseable {
       String axe = Files.readString(ClientPrograms.nodeModules().resolve("axe-core/axe.min.js"));
       call("Runtime.evaluate", JsonObject.of("expression", axe + ";0"));
     }
-    for (int i = 0; i < 2; i++) {
+    for (String rules : List.of(RULES_OF_COLOUR, "{}")) {
       emulateDark(!dark);
-      assertThat(value(VIOLATIONS)).as("%s, dark: %s", value("location.href"), dark).isEmpty();
+      assertThat(value(VIOLATIONS.formatted(rules)))
+          .as("%s, dark: %s", value("location.href"), dark)
+          .isEmpty();
     }
     assertThat(value("document.documentElement.scrollWidth - document.documentElement.clientWidth"))
         .as("pixels by which the page is too wide")
@@ -234,7 +248,7 @@ final class Browser implements AutoCloseable {
   /** Waits until the assertions of a check hold, and returns its result. */
   <T> T eventually(Callable<T> check) throws Exception {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_S);
-    while (true) {
+    for (long pause = POLL_MS; ; pause = Math.min(2 * pause, POLL_MS_MAX)) {
       try {
         return check.call();
       } catch (AssertionError e) {
@@ -242,7 +256,7 @@ final class Browser implements AutoCloseable {
           throw new AssertionError(
               e.getMessage() + "\nThe page shows: " + value("document.body.innerText"), e);
         }
-        Thread.sleep(POLL_MS);
+        Thread.sleep(pause);
       }
     }
   }
@@ -404,9 +418,11 @@ final class Browser implements AutoCloseable {
     }
   }
 
-  /** Saves what the page shows as {@code target/screenshots/NAME.png}. */
+  /** Saves what the page shows as {@code target/screenshots/NAME.png}, if tests save any. */
   void screenshot(String name) throws Exception {
-    screenshot(Path.of("target", "screenshots", name + ".png"));
+    if (SAVES_SCREENSHOTS) {
+      screenshot(Path.of("target", "screenshots", name + ".png"));
+    }
   }
 
   /** Saves what the page shows as a PNG file. */

@@ -70,6 +70,8 @@ final class Chromium implements AfterAllCallback {
                 "--disable-component-update",
                 "--disable-sync",
                 "--disable-extensions",
+                // Without a graphics processor, each frame of an animation is costly.
+                "--force-prefers-reduced-motion",
                 // Each window would otherwise start processes for its toolbar, and a spare one.
                 "--disable-features=InitialWebUI,WebUIReloadButton,WebUIOmniboxPopup,"
                     + "WebUIOmniboxAimPopup,PreloadTopChromeWebUI,SpareRendererForSitePerProcess",

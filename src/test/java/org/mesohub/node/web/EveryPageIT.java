@@ -170,14 +170,11 @@ class EveryPageIT {
   }
 
   private void look(String name) throws Exception {
-    boolean isSaved = Boolean.getBoolean("browser.screenshots");
     for (int width : List.of(390, 1280)) {
-      browser.resize(width, isSaved && !name.startsWith("map") ? 1500 : 800);
+      browser.resize(width, Browser.SAVES_SCREENSHOTS && !name.startsWith("map") ? 1500 : 800);
       Legibility.problems(browser)
           .forEach(text -> problems.add("%s at %d px: %s".formatted(name, width, text)));
-      if (isSaved) {
-        browser.screenshot("every-%s-%d-%s".formatted(role, width, name.replaceAll("\\W+", "-")));
-      }
+      browser.screenshot("every-%s-%d-%s".formatted(role, width, name.replaceAll("\\W+", "-")));
     }
   }
 

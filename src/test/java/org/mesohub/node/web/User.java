@@ -122,7 +122,7 @@ record User(Browser browser, String device, List<String> region) implements Auto
     return this;
   }
 
-  /** Saves a screenshot, and checks the wording and the accessibility of the page. */
+  /** Checks the wording and the accessibility of the page, and names its screenshot. */
   User look(String name) throws Exception {
     browser.screenshot("manager-" + device + "-" + name);
     assertThat(Legibility.problems(browser)).as(name).isEmpty();
