@@ -31,11 +31,12 @@
     <groups/>
     <it.groups>smoke</it.groups>
     <excludedGroups>slow | long</excludedGroups>
+    <tags.beyond.ci>slow | thorough</tags.beyond.ci>
     <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
     <!-- Most code runs only a few times in a test, and the optimizing compiler would take a third of the CPU.
          Without it the code cache defaults to 48 MB. Each growth of the metaspace costs a full collection.
          Vert.x passes each TLS key through a key store in memory, whose encryption takes 10,000 rounds by default. -->
-    <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Dkeystore.pkcs12.keyPbeIterationCount=1 -Djava.io.tmpdir=${test.tmpdir} ${test.timeout.option}</test.jvm.options>
+    <test.jvm.options>-Xms512m -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Dkeystore.pkcs12.keyPbeIterationCount=1 -Djava.io.tmpdir=${test.tmpdir} ${test.timeout.option}</test.jvm.options>
     <!-- Overrides junit-platform.properties. -->
     <test.timeout.option/>
     <test.jvm.heap.max>1g</test.jvm.heap.max>
@@ -1341,7 +1342,7 @@
         <excludedGroups>slow</excludedGroups>
       </properties>
     </profile>
-    <!-- mvn verify -Plong: the tests of deploy/test-extended.sh, which are all that deploy/test.sh leaves out but the slow ones. -->
+    <!-- mvn verify -Plong: the tests of deploy/test-extended.sh, which are all that deploy/test.sh leaves out of CI. -->
     <profile>
       <id>long</id>
       <properties>
@@ -1351,7 +1352,7 @@
         <it.forks>5</it.forks>
         <!-- The longest classes are in the middle of this order, so none of them runs alone at the end. It orders methods too. -->
         <failsafe.runOrder>alphabetical</failsafe.runOrder>
-        <excludedGroups>slow</excludedGroups>
+        <excludedGroups>${tags.beyond.ci}</excludedGroups>
       </properties>
     </profile>
     <!-- mvn verify -Pall: the tests of both test scripts. -->
@@ -1359,7 +1360,21 @@
       <id>all</id>
       <properties>
         <it.groups/>
-        <excludedGroups>slow</excludedGroups>
+        <excludedGroups>${tags.beyond.ci}</excludedGroups>
+      </properties>
+    </profile>
+    <!-- With -Dmesohub.thorough=true: `long` and `all` also run the tests tagged `thorough`, and every test takes more seeds. -->
+    <profile>
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>mesohub.thorough</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <tags.beyond.ci>slow</tags.beyond.ci>
+        <test.timeout.option>-Djunit.jupiter.execution.timeout.default=2h</test.timeout.option>
       </properties>
     </profile>
     <!-- mvn verify -Pslow: only the tests tagged `slow`. -->

@@ -55,7 +55,11 @@ finish() {
   return "$status"
 }
 
-maven_with() { MAVEN_OPTS="$1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${MAVEN_OPTS:-}" mvn -B -ntp "${@:2}"; } # jvm-options argument...
+maven_with() { # jvm-options argument...
+  local memory="-XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m"
+  [ "$(uname)" != Linux ] || memory+=" -XX:+UseTransparentHugePages"
+  MAVEN_OPTS="$1 $memory ${MAVEN_OPTS:-}" mvn -B -ntp "${@:2}"
+}
 
 # Maven's own code runs too briefly for the optimizing compiler to pay off on a few cores.
 maven() { maven_with "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC" "$@"; }

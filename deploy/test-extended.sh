@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # The checks of CI that deploy/test.sh leaves out: Error Prone, NullAway, the format, deploy/lint.sh, the packages, the compilation of
-# fuzz targets and benchmarks, and all other tests but the slow ones (browsers, third-party clients, a real MongoDB, earlier releases).
+# fuzz targets and benchmarks, and the extended tier of tests (browsers, third-party clients, a real MongoDB, earlier releases).
 # Installs what is missing: h2load, lintian, nginx, Chromium, Firefox, LibreOffice, Prometheus, mosquitto, rtl_433, the InfluxDB client,
 # aiosmtpd, the JavaScript clients and the linters; with micromamba also MongoDB, OpenSSH, the Python clients, the Parquet readers, k6 and
-# grpcurl. Arguments go to Maven.
+# grpcurl. Arguments go to Maven; -Dmesohub.thorough=true adds the tests that take too long for CI.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . deploy/phases.sh
@@ -34,7 +34,7 @@ install_and_lint() {
 
 # The fuzz targets and benchmarks are run by hand.
 compile_others() {
-  install_release 0.3.0
+  [[ $* != *mesohub.thorough=true* ]] || install_release 0.3.0
   install_release 0.5.0
   maven -q -Pfuzz compiler:testCompile@fuzz-targets
   maven -q -f bench/pom.xml dependency:copy-dependencies -DincludeArtifactIds=postgresql -DoutputDirectory="$scratch/bench"
@@ -50,7 +50,7 @@ rm -f target/classes/org/mesohub/Mesohub.class target/test-classes/org/mesohub/T
 phase "Error Prone, NullAway and the packages" build -Prelease -Dspotless.check.skip "$@"
 phase "clients and lint, after the build" finish
 # The package test leaves a core idle.
-start compile_others
+start compile_others "$@"
 phase "package test" deploy/test-package.sh
-phase "releases 0.3.0 and 0.5.0, fuzz targets and benchmarks, after the package test" finish
+phase "released jars, fuzz targets and benchmarks, after the package test" finish
 java_tests -Plong "$@"

@@ -15,6 +15,7 @@ import org.mesohub.node.NodeFixture;
 
 /** Runs the example in conf/federation/tls with the commands of its README, on free ports. */
 @Tag("long")
+@Tag("thorough")
 class TlsExampleIT {
   private static final Path EXAMPLE = Path.of("conf/federation/tls");
 

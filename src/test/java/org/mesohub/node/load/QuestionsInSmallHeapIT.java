@@ -74,6 +74,7 @@ class QuestionsInSmallHeapIT {
   }
 
   @Test
+  @Tag("thorough")
   void checks_of_two_mornings_35_years_apart() throws Exception {
     putTwoMornings();
     ask(WITH_CHECKS);

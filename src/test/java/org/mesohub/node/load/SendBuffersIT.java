@@ -138,6 +138,7 @@ class SendBuffersIT {
   /** First, because it counts rejections. A call that falls behind may still find no query slot. */
   @Order(1)
   @Test
+  @Tag("thorough")
   void calls_for_one_result_share_its_memory() throws Exception {
     var load = new Load("getHandler", CONTRACT, HTTP_2, 1, Reading.STALLED);
     flood(node, load, 400);

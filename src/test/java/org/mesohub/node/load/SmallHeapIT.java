@@ -75,6 +75,7 @@ class SmallHeapIT {
   }
 
   @Test
+  @Tag("thorough")
   void a_station_may_have_many_dated_positions_but_not_as_many_sensors() {
     String list =
         "network,station,latitude,longitude,from\n"

@@ -68,24 +68,35 @@ class ModelIT {
   @TempDir Path folder;
 
   @Tag("long")
-  @Timeout(1_200)
   @Test
+  void each_state_of_a_share_and_a_drawn_sequence_give_the_answers_of_the_oracle() {
+    verifySample(1);
+  }
+
+  @Tag("long")
+  @Test
+  @Tag("thorough")
   void a_sample_that_exercises_every_operation_and_question() {
-    var trial = new Trial(folder);
-    trial.verify("shares and outages", Step.parseAll(SHARES_AND_OUTAGES));
-    for (long seed : new long[] {1, 2, 35}) {
-      trial.verify(
-          "seed " + seed, askingPartnerOnce(Draw.sequence(seed, ROUNDS, Operations.INTERNAL)));
-    }
+    Trial trial = verifySample(1, 2, 35);
 
     assertThat(trial.tally().unexercised())
         .as("unexercised; choose other seeds: %s", trial.tally())
         .isEmpty();
   }
 
+  private Trial verifySample(long... seeds) {
+    var trial = new Trial(folder);
+    trial.verify("shares and outages", Step.parseAll(SHARES_AND_OUTAGES));
+    for (long seed : seeds) {
+      trial.verify(
+          "seed " + seed, askingPartnerOnce(Draw.sequence(seed, ROUNDS, Operations.INTERNAL)));
+    }
+    return trial;
+  }
+
   @Tag("long")
-  @Timeout(1_200)
   @Test
+  @Tag("thorough")
   void a_hub_gives_the_owners_answers_beside_a_direct_link() {
     verifyAtFarm(1, step -> step.with("direct", "none"));
   }
@@ -237,8 +248,8 @@ class ModelIT {
   }
 
   @Tag("long")
-  @Timeout(1_200)
   @Test
+  @Tag("thorough")
   void stored_daily_summaries_give_the_answers_of_rows() throws Exception {
     for (long seed = 0; seed < Seeds.count(1, 10); seed++) {
       try (var archive = new Archive(Files.createDirectory(folder.resolve("seed-" + seed)), seed)) {
@@ -248,7 +259,6 @@ class ModelIT {
   }
 
   @Tag("long")
-  @Timeout(1_200)
   @Test
   void stored_daily_summaries_serve_stations_with_flags_and_adjustments() throws Exception {
     for (long seed = 0; seed < Seeds.count(1, 10); seed++) {
@@ -268,10 +278,9 @@ class ModelIT {
   }
 
   @Tag("long")
-  @Timeout(1_200)
   @Test
   void corrections_last_beside_sources_that_repeat_themselves() throws Exception {
-    for (long seed = 0; seed < Long.getLong("model.seeds", Seeds.count(3, 10)); seed++) {
+    for (long seed = 0; seed < Long.getLong("model.seeds", Seeds.count(1, 10)); seed++) {
       try (var model =
           new LoggerTrial(Files.createDirectory(folder.resolve("seed-" + seed)), seed)) {
         assertThat(model.verify(70)).as("operations that seed %d leaves out", seed).isEmpty();
@@ -282,7 +291,7 @@ class ModelIT {
   @Tag("long")
   @Test
   void final_days_and_shifts_last_beside_a_source_that_repeats_itself() throws Exception {
-    for (long seed = 0; seed < Long.getLong("model.seeds", Seeds.count(2, 8)); seed++) {
+    for (long seed = 0; seed < Long.getLong("model.seeds", Seeds.count(1, 8)); seed++) {
       try (var model =
           new ReviewTrial(Files.createDirectory(folder.resolve("seed-" + seed)), seed)) {
         assertThat(model.verify(60)).as("shifts of seed %d", seed).isPositive();

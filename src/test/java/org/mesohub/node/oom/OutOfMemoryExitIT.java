@@ -58,6 +58,7 @@ class OutOfMemoryExitIT {
    */
   @ParameterizedTest
   @CsvSource({"G1, heap", "G1, full", "Serial, full", "Parallel, heap", "Parallel, full"})
+  @Tag("thorough")
   void an_exhausted_heap_ends_the_process_with_each_collector(String collector, String way)
       throws Exception {
     Ended ended = run(List.of("-XX:-UseSerialGC", "-XX:+Use" + collector + "GC"), way);

@@ -24,6 +24,7 @@ import org.mesohub.node.RecoveryRig;
  * this build opens the folder, and the same input is put again.
  */
 @Tag("long")
+@Tag("thorough")
 class UpgradedFeedsIT {
   private static final String RELEASE = "0.3.0";
   private static final String CONTINUED = "continued";

@@ -129,6 +129,7 @@ class ArchivePagesIT {
 
   @Test
   @Tag("long")
+  @Tag("thorough")
   void theStationPanelShowsStatisticsOnADesktopAndOnAPhone() throws Exception {
     try (Browser browser = CHROMIUM.newBrowser()) {
       browser.open(http.url("/#/map?station=old/DECADE&hours=all"));
@@ -176,6 +177,7 @@ class ArchivePagesIT {
 
   @Test
   @Tag("long")
+  @Tag("thorough")
   void theMapFindsDataAndKeepsItsView() throws Exception {
     try (Browser browser = CHROMIUM.newBrowser()) {
       browser.open(http.url("/"));

@@ -203,12 +203,26 @@ class EveryPageIT {
   @Order(1)
   @CsvSource({
     "visitor, Sign in",
-    "viewer, ''",
-    "uploader, Connect a console",
-    "manager, Flag;Dismiss;Add station;Calibrate;Estimate;Correct the clock;Approve;Sensors;Move;Retire;Undo…;Add alert",
     "administrator, Sensors;Edit;Give access;Revoke;Invite a partner;Change sharing;Make private;What others see;Invite a node"
   })
-  void eachRoleCanReadEveryPageAndDialog(String as, String someDialogs) throws Exception {
+  void theFewestAndTheMostRightsReadEveryPageAndDialog(String as, String someDialogs)
+      throws Exception {
+    readEveryPageAndDialog(as, someDialogs);
+  }
+
+  @ParameterizedTest
+  @Order(1)
+  @CsvSource({
+    "viewer, ''",
+    "uploader, Connect a console",
+    "manager, Flag;Dismiss;Add station;Calibrate;Estimate;Correct the clock;Approve;Sensors;Move;Retire;Undo…;Add alert"
+  })
+  @Tag("thorough")
+  void eachOtherRoleReadsEveryPageAndDialog(String as, String someDialogs) throws Exception {
+    readEveryPageAndDialog(as, someDialogs);
+  }
+
+  private void readEveryPageAndDialog(String as, String someDialogs) throws Exception {
     signIn(as);
     for (List<String> addresses : List.of(PAGES, FURTHER_VIEWS)) {
       for (String address : addresses) {
@@ -254,6 +268,7 @@ class EveryPageIT {
 
   @Test
   @Order(3)
+  @Tag("thorough")
   void aPartnerThatIsDownIsNamedAsSuch() throws Exception {
     partner.close();
     partner = null;

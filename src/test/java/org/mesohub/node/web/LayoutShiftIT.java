@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** No response moves a control that the user can see, on any page or in its main forms. */
 @Tag("long")
+@Tag("thorough")
 class LayoutShiftIT {
   private static final String DESCRIPTION =
       """

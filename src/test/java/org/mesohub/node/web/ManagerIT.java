@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The tasks of a network manager who has only a browser. They share a node, so those that change
- * its data or its clock come last. Screenshots go to {@code target/screenshots}.
+ * its data or its clock come last.
  */
 @Tag("long")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -41,6 +41,7 @@ class ManagerIT {
 
   @Test
   @Order(3)
+  @Tag("thorough")
   void severalStationsOnAChart() throws Exception {
     ChartTasks.severalStations(node, "desktop");
     ChartTasks.severalStations(node, "phone");
@@ -48,30 +49,35 @@ class ManagerIT {
 
   @Test
   @Order(4)
+  @Tag("thorough")
   void monthlyReport() throws Exception {
     PublishingTasks.monthlyReport(node);
   }
 
   @Test
   @Order(5)
+  @Tag("thorough")
   void degreeDaysAndEt0() throws Exception {
     ChartTasks.degreeDaysAndEt0(node);
   }
 
   @Test
   @Order(6)
+  @Tag("thorough")
   void excelForAJournalist() throws Exception {
     new WorkbookTasks(node).excelForAJournalist();
   }
 
   @Test
   @Order(6)
+  @Tag("thorough")
   void rainOnTheMap() throws Exception {
     new WorkbookTasks(node).rainOnTheMap();
   }
 
   @Test
   @Order(7)
+  @Tag("thorough")
   void embed() throws Exception {
     PublishingTasks.embed(node);
   }
@@ -84,6 +90,7 @@ class ManagerIT {
 
   @Test
   @Order(11)
+  @Tag("thorough")
   void silenceForMaintenance() throws Exception {
     new StationTasks(node).silenceForMaintenance("desktop");
     new StationTasks(node).silenceForMaintenance("phone");
@@ -91,6 +98,7 @@ class ManagerIT {
 
   @Test
   @Order(12)
+  @Tag("thorough")
   void fillAGapFromAFile() throws Exception {
     try (User user = node.withVlinder().signIn(ManagedNode.MANAGER, "desktop")) {
       new UploadTasks(node, user).fillAGap();
@@ -99,6 +107,7 @@ class ManagerIT {
 
   @Test
   @Order(13)
+  @Tag("thorough")
   void moveAStation() throws Exception {
     new StationTasks(node).move();
   }
@@ -111,18 +120,21 @@ class ManagerIT {
 
   @Test
   @Order(14)
+  @Tag("thorough")
   void alertKeepsItsOtherKeysInAnEdit() throws Exception {
     new AlertTasks(node).editKeepsOtherKeys();
   }
 
   @Test
   @Order(15)
+  @Tag("thorough")
   void alertForHeavyRain() throws Exception {
     new AlertTasks(node).heavyRain();
   }
 
   @Test
   @Order(16)
+  @Tag("thorough")
   void addStationAndConsole() throws Exception {
     new ConsoleTasks(node).addStationAndConsole();
   }
@@ -135,6 +147,7 @@ class ManagerIT {
 
   @Test
   @Order(2)
+  @Tag("thorough")
   void seeWhichAreDown() throws Exception {
     new AttentionTasks(node).seeWhichAreDown();
   }
@@ -166,6 +179,7 @@ class ManagerIT {
 
   @Test
   @Order(18)
+  @Tag("thorough")
   void helpInThePages() throws Exception {
     try (User user = node.signIn(ManagedNode.MANAGER, "desktop")) {
       user.press("Upload").sees("preview").follow("Help");

@@ -34,6 +34,7 @@ import org.mesohub.node.alerts.Hook;
  */
 @Tag("long")
 @Timeout(600)
+@Tag("thorough")
 class NetworkDayIT {
   private static final String CONFIG =
       """

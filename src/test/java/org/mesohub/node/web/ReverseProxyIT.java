@@ -122,6 +122,7 @@ class ReverseProxyIT {
   }
 
   @Test
+  @Tag("thorough")
   void clientsOfOneAddressOutliveAMember() throws Exception {
     Nginx.assumeInstalled();
     Authority authority = certificate();

@@ -77,6 +77,7 @@ class StationFormsIT {
   }
 
   @Test
+  @Tag("thorough")
   void setsMissingZonesAndEndsRules() throws Exception {
     put(
         "coast",
@@ -110,6 +111,7 @@ class StationFormsIT {
   }
 
   @Test
+  @Tag("thorough")
   void setsTheZonesOfALargeArchive(@TempDir Path folder) throws Exception {
     var table = new StringBuilder("station,time,air_temperature[Cel]\n");
     for (int i = 0; i < 2_001; i++) {

@@ -254,6 +254,7 @@ class VisitorIT {
 
   @Test
   @Order(3)
+  @Tag("thorough")
   void theSeasonAgainstItsNormalAndTheRecords() throws Exception {
     double rain = Arrays.stream(jfk.daily("PRCP", date -> date.startsWith("2022"))).sum();
     double normal =
@@ -285,6 +286,7 @@ class VisitorIT {
 
   @Test
   @Order(4)
+  @Tag("thorough")
   void windRoseWindChillAndChillHours() throws Exception {
     Instant from = Instant.parse("2022-12-01T05:00:00Z");
     long chill =
@@ -313,6 +315,7 @@ class VisitorIT {
 
   @Test
   @Order(5)
+  @Tag("thorough")
   void soilAndCappedDegreeDays() throws Exception {
     try (User visitor = atStation(europe, "nyc@us/GARDEN")) {
       visitor
@@ -366,6 +369,7 @@ class VisitorIT {
 
   @Test
   @Order(8)
+  @Tag("thorough")
   void aFalseJumpOfRainIsRemoved() throws Exception {
     try (User user = us.signIn(ManagedNode.MANAGER, "desktop")) {
       user.press("Stations").press("Garden").sees("Today's rain 2.91 in").manage("Flag");
@@ -381,6 +385,7 @@ class VisitorIT {
 
   @Test
   @Order(9)
+  @Tag("thorough")
   void aFurtherThermometerHasAnAlert() throws Exception {
     try (User user = us.signIn(ManagedNode.MANAGER, "desktop")) {
       user.press("Alerts")

@@ -243,6 +243,7 @@ class WritingPagesIT {
   }
 
   @Test
+  @Tag("thorough")
   void aTwinNeedsASecondLookAndReplaceSaysWhatItRemoves() throws Exception {
     String table = "station,time,Temp (degC)\nTWIN,2024-02-01T10:00Z,4\n";
     send(open, "observations/twin.csv?network=east", table + "TWIN,2024-02-01T11:00Z,5\n");
@@ -280,6 +281,7 @@ class WritingPagesIT {
   }
 
   @Test
+  @Tag("thorough")
   void titleLinesNameOnlyAStationWithoutAName() throws Exception {
     String table =
         "ESTACAO:;%s\nCODIGO (WMO):;A999\nData;Hora UTC;PRECIPITACAO TOTAL, HORARIO (mm)\n2024/02/01;%s UTC;0,2\n";
@@ -408,6 +410,7 @@ class WritingPagesIT {
   }
 
   @Test
+  @Tag("thorough")
   void aLoggersNextFileAsksNothingAndAnotherZoneIsAChange() throws Exception {
     send(open, "observations/june.dat?network=ranch&zone=-06:00&remember", toa5("Tower", 6));
     try (var user = new User(CHROMIUM.newBrowser(), "desktop", List.of())) {
@@ -462,6 +465,7 @@ class WritingPagesIT {
   }
 
   @Test
+  @Tag("thorough")
   void aWeatherLinkStationRemembersItsUnitsAndKeepsItsSensors() throws Exception {
     try (var node = new NodeFixture(folder.resolve("davis"));
         var user = new User(CHROMIUM.newBrowser(), "desktop", List.of())) {

@@ -28,6 +28,7 @@ import org.mesohub.node.NodeProcess;
  * -Dmesohub.thorough=true}, each route gets eight of each input.
  */
 @Tag("long")
+@Tag("thorough")
 class WidestRequestsIT {
   private static final int AT_ONCE = 8;
 
