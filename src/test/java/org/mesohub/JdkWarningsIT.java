@@ -48,6 +48,7 @@ class JdkWarningsIT {
   private final List<Run> runs = new ArrayList<>();
 
   @Test
+  @Tag("thorough")
   void theLauncherOnTheNewestJdk() throws Exception {
     Path jdk = jdksByVersion().lastEntry().getValue();
     Run node = serve(jdk, LAUNCHER);

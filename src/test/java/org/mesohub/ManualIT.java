@@ -24,6 +24,7 @@ import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.api.config.ConfigFile;
 import org.mesohub.node.LeakCheck;
@@ -76,7 +77,9 @@ class ManualIT {
   private final int port = FreePorts.one();
   private final List<Process> processes = new ArrayList<>();
 
+  /** Each page has a limit of its own. */
   @Test
+  @Timeout(value = 1, unit = TimeUnit.HOURS)
   void the_readme_and_the_pages_for_users_work_as_printed() throws Exception {
     copyBuiltClone();
     List<Step> readme = steps(Path.of("README.md"));

@@ -65,6 +65,7 @@ class SupervisorIT {
 
   @Test
   @Tag("long")
+  @Tag("thorough")
   void a_node_that_ran_out_of_file_descriptors_stores_again_by_itself() throws Exception {
     int port = FreePorts.one();
     // With one jar, loading a class opens no file.

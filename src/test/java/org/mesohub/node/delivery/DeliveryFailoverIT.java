@@ -74,6 +74,7 @@ class DeliveryFailoverIT {
   }
 
   @Test
+  @Tag("thorough")
   void the_files_equal_get_despite_kills_of_the_leader_and_outages() throws Exception {
     try (var ssh = new SshServer(folder);
         var receiver = new Receiver()) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.Seeds;
 import org.mesohub.node.Federation;
 import org.mesohub.node.InterfaceReads;
 import org.mesohub.node.NodeFixture;
@@ -69,9 +69,13 @@ class FederationSimulationIT {
   private int serial;
   private int rowsCompared;
 
+  static LongStream sample() {
+    return LongStream.of(1, 0, 6).limit(Seeds.count(1, 3));
+  }
+
   @Tag("long")
   @ParameterizedTest
-  @ValueSource(longs = {0, 1, 6})
+  @MethodSource("sample")
   void a_sample(long seed) throws Exception {
     simulate(seed, 3);
   }

@@ -328,6 +328,7 @@ class InvitationsIT {
   }
 
   @Test
+  @Tag("thorough")
   void a_partner_follows_an_inviter_that_grows_and_loses_its_first_node() throws Exception {
     List<Member> members = NodeFixture.three();
     Member first = members.get(0);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -119,6 +120,7 @@ class PeerCallFailuresIT {
 
   @ParameterizedTest
   @FieldSource("URLS")
+  @Tag("thorough")
   void aUrlNeverHidesAFailedCall(String url) throws Exception {
     assertNoSilentChange(() -> get(url));
     assertNoSilentChange(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -69,29 +70,27 @@ class ModelIT {
 
   @Tag("long")
   @Test
-  void each_state_of_a_share_and_a_drawn_sequence_give_the_answers_of_the_oracle() {
-    verifySample(1);
+  void a_drawn_sequence_gives_the_answers_of_the_oracle() {
+    verifyDrawn(new Trial(folder), 1);
   }
 
   @Tag("long")
+  @Timeout(value = 2, unit = TimeUnit.HOURS)
   @Test
   @Tag("thorough")
   void a_sample_that_exercises_every_operation_and_question() {
-    Trial trial = verifySample(1, 2, 35);
+    var trial = new Trial(folder);
+    trial.verify("shares and outages", Step.parseAll(SHARES_AND_OUTAGES));
+    LongStream.of(1, 2, 35).forEach(seed -> verifyDrawn(trial, seed));
 
     assertThat(trial.tally().unexercised())
         .as("unexercised; choose other seeds: %s", trial.tally())
         .isEmpty();
   }
 
-  private Trial verifySample(long... seeds) {
-    var trial = new Trial(folder);
-    trial.verify("shares and outages", Step.parseAll(SHARES_AND_OUTAGES));
-    for (long seed : seeds) {
-      trial.verify(
-          "seed " + seed, askingPartnerOnce(Draw.sequence(seed, ROUNDS, Operations.INTERNAL)));
-    }
-    return trial;
+  private static void verifyDrawn(Trial trial, long seed) {
+    trial.verify(
+        "seed " + seed, askingPartnerOnce(Draw.sequence(seed, ROUNDS, Operations.INTERNAL)));
   }
 
   @Tag("long")

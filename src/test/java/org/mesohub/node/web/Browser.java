@@ -193,7 +193,8 @@ final class Browser implements AutoCloseable {
     int scale = SAVES_SCREENSHOTS ? 2 : 1;
     call(
         "Emulation.setDeviceMetricsOverride",
-        JsonObject.of("width", width, "height", height, "deviceScaleFactor", scale, "mobile", true));
+        JsonObject.of(
+            "width", width, "height", height, "deviceScaleFactor", scale, "mobile", true));
   }
 
   /** Sets the preferred colour scheme. */

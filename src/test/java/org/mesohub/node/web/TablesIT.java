@@ -104,7 +104,9 @@ class TablesIT {
 
     long midnight = Timestamps.parse("2018-03-17");
     QueryRequest firstDay =
-        QueryRequest.newBuilder().setSelection(Selection.newBuilder().addNetworks("1").setToUs(midnight)).build();
+        QueryRequest.newBuilder()
+            .setSelection(Selection.newBuilder().addNetworks("1").setToUs(midnight))
+            .build();
     assertThat(node.rows(firstDay.toBuilder().addVariables("BattV_Min").build()))
         .containsExactly("1/KSLC@" + Timestamps.parse("2018-03-16 23:50") + "{}");
     assertThatThrownBy(() -> node.rows(firstDay.toBuilder().addVariables("BattV_Mni").build()))

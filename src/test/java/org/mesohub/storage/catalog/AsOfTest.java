@@ -116,8 +116,7 @@ class AsOfTest {
     assertThat(at(20 * HOUR)).isEqualTo(new AsOf.Found(3, 20 * HOUR, 0));
     assertThatThrownBy(() -> at(21 * HOUR))
         .isInstanceOf(InvalidQueryException.class)
-        .hasMessageContaining(
-            "it was lost when the cluster was restored to commit 3");
+        .hasMessageContaining("it was lost when the cluster was restored to commit 3");
     assertThat(at(40 * HOUR).commit()).isEqualTo(state.commit());
   }
 

@@ -49,7 +49,7 @@ public class QueryEngineTest {
   void smallCatalogues() {
     for (long seed = 0; seed < 20; seed++) {
       check(
-          seed, new World(seed, 1 + (int) (seed % 17), 60, 60 * World.MINUTE), Seeds.count(14, 40));
+          seed, new World(seed, 1 + (int) (seed % 17), 60, 60 * World.MINUTE), Seeds.count(8, 40));
     }
   }
 
@@ -65,7 +65,7 @@ public class QueryEngineTest {
     for (long seed = 0; seed < 12; seed++) {
       var world = new World(2_000_000 + seed, 1 + (int) (seed % 17), 60, 60 * World.MINUTE);
       world.keepsDecoded = true;
-      check(2_000_000 + seed, world, Seeds.count(10, 20));
+      check(2_000_000 + seed, world, Seeds.count(5, 20));
     }
     var large = new World(2_500_000, 3, 9_000, World.MINUTE);
     large.keepsDecoded = true;
@@ -84,7 +84,7 @@ public class QueryEngineTest {
 
   @Test
   void renamesFlagsAndAdjustments() {
-    for (long seed = 0; seed < Seeds.count(24, 120); seed++) {
+    for (long seed = 0; seed < Seeds.count(12, 120); seed++) {
       World world =
           seed % 8 == 7
               ? World.hourly(seed, 4, 200)

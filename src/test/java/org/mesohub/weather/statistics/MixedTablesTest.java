@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.mesohub.Seeds;
 import org.mesohub.observation.Day;
 
 /** True weather, as any mix of a logger's tables reports it. Times are minutes from its start. */
@@ -124,7 +125,7 @@ class MixedTablesTest {
   }
 
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("seeds", 24));
+    return IntStream.range(0, Integer.getInteger("seeds", Seeds.count(10, 40)));
   }
 
   @ParameterizedTest
