@@ -50,6 +50,9 @@ public final class DigestSubscription {
   /** A stream that is not quiet is reopened after this long; peers send two messages a second. */
   private static final long IDLE_TIMEOUT_MS = 3_000;
 
+  /** The last part of that time; see {@link #afterSilence}. */
+  private static final long LAST_WAIT_MS = 1_000;
+
   /** Grace period for the queries in flight on a replaced connection. */
   private static final long GRACE_MS = 30_000;
 
@@ -104,16 +107,12 @@ public final class DigestSubscription {
     backingOff = false;
     endpoint = client.endpoint();
     int attempt = ++attempts;
-    vertx.cancelTimer(timer);
-    timer =
-        vertx.setTimer(
-            IDLE_TIMEOUT_MS,
-            timeoutId -> {
-              attempts++; // ignore any later result of this attempt
-              tracker.breaker().trip(System.nanoTime());
-              reconnect();
-              onStreamLost(idleTimeout());
-            });
+    afterSilence(() -> {
+      attempts++; // ignore any later result of this attempt
+      tracker.breaker().trip(System.nanoTime());
+      reconnect();
+      onStreamLost(idleTimeout());
+    });
     client
         .<DigestsRequest, DigestUpdate>open(FederationServiceGrpcClient.Digests)
         .onComplete(opened -> {
@@ -280,19 +279,27 @@ public final class DigestSubscription {
   }
 
   private void resetIdleTimer(GrpcClientRequest<DigestsRequest, DigestUpdate> request) {
+    afterSilence(() -> {
+      if (tracker.isQuiet()) {
+        resetIdleTimer(request);
+        return;
+      }
+      tracker.breaker().trip(System.nanoTime());
+      abort(request, idleTimeout());
+      reconnect();
+    });
+  }
+
+  /**
+   * Restarts the idle timeout. It runs in two parts, so that a pause of this machine ends only the
+   * first, and the peer still has time to be heard.
+   */
+  private void afterSilence(Runnable action) {
     vertx.cancelTimer(timer);
     timer =
         vertx.setTimer(
-            IDLE_TIMEOUT_MS,
-            timeoutId -> {
-              if (tracker.isQuiet()) {
-                resetIdleTimer(request);
-                return;
-              }
-              tracker.breaker().trip(System.nanoTime());
-              abort(request, idleTimeout());
-              reconnect();
-            });
+            IDLE_TIMEOUT_MS - LAST_WAIT_MS,
+            first -> timer = vertx.setTimer(LAST_WAIT_MS, last -> action.run()));
   }
 
   /**
