@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The checks of CI that deploy/test.sh leaves out: Error Prone, NullAway, the format, deploy/lint.sh, the packages, the compilation of
-# fuzz targets and benchmarks, and the extended tier of tests (browsers, third-party clients, a real MongoDB, earlier releases).
+# fuzz targets and benchmarks, and the extended tier of tests (browsers, third-party clients, a real MongoDB).
 # Installs what is missing: h2load, lintian, nginx, Chromium, Firefox, LibreOffice, Prometheus, mosquitto, rtl_433, the InfluxDB client,
 # aiosmtpd, the JavaScript clients and the linters; with micromamba also MongoDB, OpenSSH, the Python clients, the Parquet readers, k6 and
 # grpcurl. Arguments go to Maven; -Dmesohub.thorough=true adds the tests that take too long for CI.
@@ -34,8 +34,10 @@ install_and_lint() {
 
 # The fuzz targets and benchmarks are run by hand.
 compile_others() {
-  [[ $* != *mesohub.thorough=true* ]] || install_release 0.3.0
-  install_release 0.5.0
+  if [[ $* == *mesohub.thorough=true* ]]; then
+    install_release 0.3.0
+    install_release 0.5.0
+  fi
   maven -q -Pfuzz compiler:testCompile@fuzz-targets
   maven -q -f bench/pom.xml dependency:copy-dependencies -DincludeArtifactIds=postgresql -DoutputDirectory="$scratch/bench"
   javac -J-XX:TieredStopAtLevel=1 -nowarn -proc:none -cp "target/mesohub.jar:$scratch/bench/*" -d "$scratch/bench" \
@@ -52,5 +54,5 @@ phase "clients and lint, after the build" finish
 # The package test leaves a core idle.
 start compile_others "$@"
 phase "package test" deploy/test-package.sh
-phase "released jars, fuzz targets and benchmarks, after the package test" finish
+phase "fuzz targets, benchmarks and released jars, after the package test" finish
 java_tests -Plong "$@"

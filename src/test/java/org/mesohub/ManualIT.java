@@ -157,6 +157,7 @@ class ManualIT {
 
   /** OpenSSH's server stands in for the weather service. */
   @Test
+  @Tag("thorough")
   void a_national_feed_and_a_growers_access_are_set_up_as_printed() throws Exception {
     copyBuiltClone();
     String yaml = "data: %s\nlisten: 127.0.0.1:%d\n".formatted(root.resolve("data"), port);

@@ -51,6 +51,7 @@ class LoadIT {
   }
 
   @Test
+  @Tag("thorough")
   void a_killed_node_loses_nothing() throws Exception {
     Verdict verdict =
         judged(() -> {

@@ -236,6 +236,7 @@ class MembersIT {
   }
 
   @Test
+  @Tag("thorough")
   void a_node_alone_becomes_three_and_the_first_one_leaves() throws Exception {
     try (var alone = new NodeFixture(NodeFixture.config(folder.resolve("node1"), "trio"))) {
       alone.put(large("A"));

@@ -47,6 +47,7 @@ class SupervisorIT {
 
   @Test
   @Tag("long")
+  @Tag("thorough")
   void a_node_whose_store_could_not_write_for_a_while_stores_again_by_itself() throws Exception {
     int port = FreePorts.one();
     try (var process = new NodeProcess(folder.resolve("data"), port, "");

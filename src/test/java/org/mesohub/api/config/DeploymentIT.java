@@ -49,6 +49,7 @@ class DeploymentIT {
   }
 
   @Test
+  @Tag("thorough")
   void aPodOfKubernetesHasItsOwnKeyOnlyAndAConfigurationThatIsRight() throws Exception {
     run(
         Files.readAllLines(MANIFEST).stream()

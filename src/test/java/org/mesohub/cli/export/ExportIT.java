@@ -370,7 +370,7 @@ class ExportIT {
             List.of("latest"),
             List.of("stats", "-s", "1/A", "-v", "temp"))) {
       assertThat(cli(command, "--as-of", commit).expect(4).err())
-          .contains("as of commit " + commit + ": it was lost", "from a backup of commit 2;");
+          .contains("as of commit " + commit + ": it was lost", "restored to commit 2;");
     }
   }
 

@@ -239,6 +239,7 @@ class ManyFilesIT {
 
   @Test
   @Tag("long")
+  @Tag("thorough")
   void a_series_through_a_follower_outlasts_its_leader(@TempDir Path data) throws Exception {
     List<Member> members = NodeFixture.three();
     List<NodeFixture> running =

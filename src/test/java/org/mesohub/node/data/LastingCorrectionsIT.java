@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -302,6 +303,7 @@ class LastingCorrectionsIT extends CommandsOnNode {
   }
 
   @Test
+  @Tag("thorough")
   void superseded_changes_take_no_space() {
     String heading = "tips" + "x".repeat(200);
     put(

@@ -477,6 +477,7 @@ class OwnerAnswersIT {
 
   @ParameterizedTest
   @FieldSource("OF_ONE_OWNER")
+  @Tag("thorough")
   void the_askers_own_rules_travel_with_its_question(String url) throws InterruptedException {
     String others = body("one", url);
     assertAnsweredByOwner("critic", url, body("edited", url));

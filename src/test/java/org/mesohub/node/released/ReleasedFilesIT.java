@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A new store reads every input as release 0.4.0 did. */
 @Tag("long")
+@Tag("thorough")
 class ReleasedFilesIT {
   @TempDir Path folder;
 

@@ -49,7 +49,7 @@ final class ReleasedJar implements Release, AutoCloseable {
   /** Skips the test unless {@code install_release} of deploy/tools.sh has built the jar. */
   static Path find(String version) {
     Path jar = Path.of("target/tools/releases/mesohub-" + version + ".jar");
-    assumeTrue(Files.exists(jar), "no " + jar + "; deploy/test-extended.sh or slow.sh builds it");
+    assumeTrue(Files.exists(jar), "no " + jar + "; deploy/slow.sh builds it");
     return jar;
   }
 

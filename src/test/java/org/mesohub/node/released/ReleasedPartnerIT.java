@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * copies and returns. Each is the inviter once.
  */
 @Tag("long")
+@Tag("thorough")
 class ReleasedPartnerIT {
   private static final String HEADER = "network,station,time,air_temperature[Cel]";
   private static final Instant START = Instant.parse("2024-01-01T00:00:00Z");

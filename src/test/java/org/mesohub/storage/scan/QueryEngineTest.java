@@ -96,6 +96,7 @@ public class QueryEngineTest {
   }
 
   @Test
+  @Tag("thorough")
   void renamesFlagsAndAdjustmentsInManyBlocks() {
     checkCurated(0, new World(1_000_000, 4, 20_000, World.MINUTE).curated(9, 30), 12);
     checkCurated(1, World.deep(0, 4_000, 3).curated(9, 30), 12);

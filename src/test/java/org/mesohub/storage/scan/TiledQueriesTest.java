@@ -169,6 +169,7 @@ class TiledQueriesTest {
   }
 
   @Test
+  @Tag("thorough")
   void longSeriesAndDeepHistories() throws IOException {
     for (World world :
         List.of(new World(1_000_000, 4, 20_000, World.MINUTE), World.deep(0, 1_000, 9))) {

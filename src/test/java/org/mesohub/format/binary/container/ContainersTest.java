@@ -365,6 +365,7 @@ class ContainersTest {
   }
 
   @Test
+  @Tag("thorough")
   void an_archive_has_at_most_a_million_entries() {
     assertEntriesLeft(
         FormatReaders.detect(ReaderOptions.DEFAULTS, new Collected()), Layer.ENTRIES_MAX);

@@ -55,6 +55,7 @@ class MesonetAnswerTest {
 
   @Test
   @Tag("long")
+  @Tag("thorough")
   void latestValuesOfManyVariablesTakeNoMoreMemoryThanIsCounted() throws Exception {
     MesonetAnswer answer = LatestValuesHeap.emptyAnswer();
     var out = new ByteBuilder(1_000);

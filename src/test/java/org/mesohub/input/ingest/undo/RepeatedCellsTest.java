@@ -132,6 +132,7 @@ class RepeatedCellsTest {
 
   @Test
   @Tag("long")
+  @Tag("thorough")
   void a_revert_takes_work_in_proportion_to_the_versions_of_a_row() {
     var key = new RowKey(new StationKey("n", "S"), IngestWorld.NOON);
     var allocated = new long[2];
