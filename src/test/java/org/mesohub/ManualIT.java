@@ -57,6 +57,7 @@ class ManualIT {
       List.of("sh", "console", "text", "json", "yaml", "python", "r", "java", "js");
 
   private static final Path TUTORIAL = Path.of("docs/start/tutorial.md");
+  private static final Path QUESTIONS = Path.of("docs/guides/questions.md");
 
   /** Runs last, because it may change the sample. */
   private static final Path MAINTENANCE = Path.of("docs/guides/maintenance.md");
@@ -77,10 +78,20 @@ class ManualIT {
   private final int port = FreePorts.one();
   private final List<Process> processes = new ArrayList<>();
 
+  @Test
+  void the_readme_the_tutorial_and_the_questions_work_as_printed() throws Exception {
+    runAfterTutorial(List.of(QUESTIONS));
+  }
+
   /** Each page has a limit of its own. */
   @Test
+  @Tag("thorough")
   @Timeout(value = 1, unit = TimeUnit.HOURS)
-  void the_readme_and_the_pages_for_users_work_as_printed() throws Exception {
+  void all_pages_for_users_work_as_printed() throws Exception {
+    runAfterTutorial(writtenPages());
+  }
+
+  private void runAfterTutorial(List<Path> pages) throws Exception {
     copyBuiltClone();
     List<Step> readme = steps(Path.of("README.md"));
     List<String> scripts = readme.get(0).command().lines().toList();
@@ -95,7 +106,7 @@ class ManualIT {
 
     runInEmptyFolder("years", List.of(new Step(FIXED_YEARS, "")));
     List<String> failures = new ArrayList<>();
-    for (Path page : writtenPages()) {
+    for (Path page : pages) {
       try {
         runInEmptyFolder(page.toString().replace('/', '-'), steps(page));
       } catch (AssertionError e) {
@@ -126,9 +137,7 @@ class ManualIT {
         }
       }
     }
-    assertThat(pages)
-        .contains(
-            MAINTENANCE, Path.of("docs/guides/questions.md"), Path.of("docs/formats/files.md"));
+    assertThat(pages).contains(MAINTENANCE, QUESTIONS, Path.of("docs/formats/files.md"));
     pages.removeAll(List.of(TUTORIAL, GRPC, MAINTENANCE));
     pages.add(MAINTENANCE);
     return pages;

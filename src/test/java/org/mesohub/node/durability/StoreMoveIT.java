@@ -48,6 +48,7 @@ class StoreMoveIT {
   }
 
   @Test
+  @Tag("thorough")
   void everything_moves_there_and_back_with_a_kill_on_the_way() throws Exception {
     byte[] object = object(40);
     String rejects;

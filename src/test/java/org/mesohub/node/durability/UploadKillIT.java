@@ -112,6 +112,7 @@ class UploadKillIT {
   }
 
   @Test
+  @Tag("thorough")
   void a_client_that_was_killed_anywhere_goes_on_by_the_same_command() throws Exception {
     NodeFixture node = node();
     var objects = new ObjectClient(node);

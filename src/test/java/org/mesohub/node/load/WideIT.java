@@ -33,6 +33,7 @@ class WideIT {
   private record Ran(int exit, String out, String err) {}
 
   @Test
+  @Tag("thorough")
   void too_many_columns_are_rejected_once_and_wide_files_are_read_back() throws Exception {
     putAndRead(2, 10_000, 20);
   }

@@ -55,6 +55,7 @@ public class QueryEngineTest {
 
   /** Many blocks per chunk. */
   @Test
+  @Tag("thorough")
   void largeCatalogues() {
     check(0, new World(1_000_000, 4, 20_000, World.MINUTE), 12);
   }
