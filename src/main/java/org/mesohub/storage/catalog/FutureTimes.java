@@ -54,6 +54,10 @@ public record FutureTimes(long nowMicros, RegisterMend registers) {
       }
       reversal.getRepeatsBuilderList().forEach(one -> one.setTimeUs(limit(one.getTimeUs())));
     }
+    for (var restoration : snapshot.getRestorationsBuilderList()) {
+      restoration.setBackupTimeUs(limit(restoration.getBackupTimeUs()));
+      restoration.setTimeUs(limit(restoration.getTimeUs()));
+    }
     for (int i = 0; i < snapshot.getJournalCount(); i++) {
       snapshot.setJournal(i, mendRecord(snapshot.getJournal(i)));
     }
