@@ -34,9 +34,9 @@ public record Restorations(List<Restoration> list) {
   }
 
   /**
-   * Begins the commit that follows an earlier state. Nothing knows for certain how many commits
-   * followed that state, or an earlier return to it. So the number is the time in milliseconds,
-   * which exceeds them unless a cluster has averaged 1,000 commits a second since then.
+   * Begins the commit that follows an earlier state. The number of lost commits is unknown, so this
+   * one is numbered by the time in milliseconds. That exceeds every lost number as long as a
+   * cluster averages fewer than 1,000 commits a second.
    */
   static CatalogueState skip(CatalogueState earlier, long knownCommit, long nowMicros) {
     long micros = Math.max(nowMicros, earlier.timeMicros());

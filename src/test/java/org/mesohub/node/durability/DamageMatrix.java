@@ -245,7 +245,11 @@ final class DamageMatrix implements AutoCloseable {
       }
       assertThat(serves(node, commit)).as(plan).isTrue();
       long recovered = node.status().getCommit();
-      assertThat(recovered).as("no number is used again").isGreaterThanOrEqualTo(last());
+      if (plan.contains("skip the commit numbers")) {
+        assertThat(recovered).as(plan).isGreaterThan(last());
+      } else {
+        assertThat(recovered).as(plan).isEqualTo(commit).isEqualTo(last());
+      }
       goesOn(node, recovered);
       node.restart();
       assertThat(node.status().getCommit()).isEqualTo(recovered + 1);

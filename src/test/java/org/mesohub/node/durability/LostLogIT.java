@@ -117,6 +117,25 @@ class LostLogIT {
   }
 
   @Test
+  void a_backup_can_be_restored_after_a_recovery_that_has_saved_no_commit() throws Exception {
+    start(config).close();
+    Path empty = RecoveryRig.copy(data.resolve("raft"), folder.resolve("empty"));
+    List<String> rows = fill();
+    String backup = folder.resolve("backup").toString();
+    try (var node = start(config)) {
+      RecoveryRig.run(node, "backup", backup).succeeded();
+    }
+
+    recover(config, "--yes", "--log", empty.toString()).succeeded();
+
+    try (var node = start(config)) {
+      assertThat(node.status().getCommit()).isZero();
+      RecoveryRig.run(node, "restore", backup).succeeded();
+      assertThat(all(node)).isEqualTo(rows);
+    }
+  }
+
+  @Test
   void a_longer_log_of_another_history_is_refused() throws Exception {
     config = RecoveryRig.configure(data, "cluster: {id: lab}\n");
     List<String> rows = fill();

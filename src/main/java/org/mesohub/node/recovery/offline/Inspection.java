@@ -231,7 +231,8 @@ final class Inspection {
       image = new CatalogueImage(image.history(), times.mend(image.state()));
     }
     boolean mayLoseCommits = hasOthers || !damage.isEmpty() || otherLog != null;
-    if (mayLoseCommits && !choice.isEmpty()) {
+    // A catalogue without commits stays empty, so that a backup can be restored into it.
+    if (mayLoseCommits && image.state().commit() > 0) {
       actions.add("skip the commit numbers that may have been used");
       CatalogueState state = Restorations.recover(image.state(), evidence.lastCommit(), nowMicros);
       image = new CatalogueImage(image.history(), state);
