@@ -1342,7 +1342,7 @@
         <excludedGroups>slow</excludedGroups>
       </properties>
     </profile>
-    <!-- mvn verify -Plong: the tests of deploy/test-extended.sh, which are all that deploy/test.sh leaves out of CI. -->
+    <!-- mvn verify -Plong: the tests of deploy/test-extended.sh, which are those of CI that deploy/test.sh leaves out. -->
     <profile>
       <id>long</id>
       <properties>

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The slow suite: real kills, huge inputs, the tests of CI with all their seeds and variants, five minutes of faults in a test cluster, members that
+# The slow suite: real kills, huge inputs, the thorough run of all other tests, five minutes of faults in a test cluster, members that
 # come and go, five clusters that ask each other in every topology, a smoke test of each platform, an hour's soak of the demo,
 # and every fuzz target for 15 s. It takes many hours on two cores; CI does not run it.
 set -euo pipefail
@@ -21,7 +21,8 @@ install_breakers
 install_release 0.4.0
 install_release 0.5.0
 mvn -B -ntp verify -Pslow "$@"
-.ci/run -Dmesohub.thorough=true "$@"
+deploy/test-extended.sh -Dmesohub.thorough=true "$@"
+deploy/test.sh -Dmesohub.thorough=true "$@"
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/chaos.sh --minutes 5
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/members.sh
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/federation.sh
