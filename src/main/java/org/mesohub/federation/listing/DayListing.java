@@ -32,6 +32,11 @@ public final class DayListing implements FederatedListing<Entry<Day, DayEntry>, 
   }
 
   @Override
+  public boolean includesEmptyNetworks() {
+    return false;
+  }
+
+  @Override
   public ServiceMethod<DaysResponse, RelayedList> method() {
     return FederationServiceGrpcClient.Days;
   }

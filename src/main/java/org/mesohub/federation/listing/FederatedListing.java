@@ -22,6 +22,9 @@ public interface FederatedListing<T, R extends Message> {
 
   Future<List<T>> listLocal(NodeApi local, Selection selection);
 
+  /** Whether it has items of networks without rows, which no digest shows. */
+  boolean includesEmptyNetworks();
+
   /** The gRPC method that lists a peer's items. */
   ServiceMethod<R, RelayedList> method();
 

@@ -246,7 +246,13 @@ public record ListFanOut(
     if (candidates.isEmpty()) {
       return listing.listLocal(local, selection).map(Listed::own);
     }
+    Set<PeerTracker> describing =
+        listing.includesEmptyNetworks() ? planner.mayDescribe(selection, candidates) : Set.of();
     return selectPeers(local, selection, scope, candidates, ticket)
+        .map(holders ->
+            candidates.stream()
+                .filter(peer -> holders.contains(peer) || describing.contains(peer))
+                .toList())
         .compose(trackers -> {
           if (trackers.isEmpty()) {
             return listing.listLocal(local, selection).map(Listed::own);

@@ -64,6 +64,11 @@ public record StationListing(
   }
 
   @Override
+  public boolean includesEmptyNetworks() {
+    return true;
+  }
+
+  @Override
   public ServiceMethod<StationsResponse, RelayedList> method() {
     return FederationServiceGrpcClient.Stations;
   }

@@ -1,5 +1,7 @@
 package org.mesohub.federation.peer;
 
+import org.mesohub.api.ListedSettings;
+import com.google.gson.GsonBuilder;
 import com.google.gson.Gson;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -25,20 +27,22 @@ import org.slf4j.LoggerFactory;
  *
  * @param joint as in the peer's settings, on which the names of networks depend
  * @param former the former names of own networks, on which they also depend
+ * @param settings what its last station list said, which copies need while it is down
  */
 public record HoldingsFile(
     int format,
     @Nullable Set<String> joint,
     Set<String> former,
     PeerHoldings holdings,
-    List<AnnouncedNetwork> announced) {
+    List<AnnouncedNetwork> announced,
+    @Nullable ListedSettings settings) {
   private static final Logger LOG = LoggerFactory.getLogger(HoldingsFile.class);
   private static final int FORMAT = 1;
-  private static final Gson JSON = new Gson();
+  private static final Gson JSON = new GsonBuilder().enableComplexMapKeySerialization().create();
 
   public static HoldingsFile of(PeerTracker peer) {
     return new HoldingsFile(
-        FORMAT, peer.peer().joint(), peer.former(), peer.remembered(), peer.announced());
+        FORMAT, peer.peer().joint(), peer.former(), peer.remembered(), peer.announced(), peer.listedSettings());
   }
 
   /** Restores a tracker, unless the file is missing, damaged, or of another format or naming. */
@@ -57,7 +61,7 @@ public record HoldingsFile(
             .stations()
             .replaceAll((network, ids) ->
                 ids.stream().collect(Collectors.toCollection(PeerHoldings::newIds)));
-        peer.restore(stored.holdings, List.copyOf(stored.announced));
+        peer.restore(stored.holdings, List.copyOf(stored.announced), Objects.requireNonNullElse(stored.settings, ListedSettings.NONE));
       }
     } catch (IOException | RuntimeException e) {
       LOG.warn(

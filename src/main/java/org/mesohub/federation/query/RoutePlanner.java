@@ -1,5 +1,8 @@
 package org.mesohub.federation.query;
 
+import org.mesohub.api.AnnouncedNetwork;
+import java.util.stream.Collectors;
+import java.util.SortedSet;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
@@ -185,6 +188,30 @@ public record RoutePlanner(
                 assumeDown || known.isDown(),
                 known.hops() == 0 ? required : Set.of(),
                 copies));
+  }
+
+  /**
+   * The running peers that may have station records of a selected network without rows. A peer
+   * announces such a network only if it is shared by name.
+   */
+  public Set<PeerTracker> mayDescribe(Selection selection, List<PeerTracker> peers) {
+    SortedSet<String> named = Forwarder.networks(selection);
+    var withRows = new HashSet<String>();
+    peers.forEach(peer -> peer.view().digests().forEach(one -> withRows.addAll(one.networks())));
+    Predicate<String> isEmpty =
+        network ->
+            !withRows.contains(network)
+                && commits.now().days().values().stream()
+                    .noneMatch(day -> day.networks().contains(network));
+    boolean namesEmpty = named != null && named.stream().anyMatch(isEmpty);
+    return peers.stream()
+        .filter(peer -> !peer.isDown() && peer.mayContribute(selection))
+        .filter(peer ->
+            named != null
+                ? namesEmpty
+                : peer.announced().stream().map(AnnouncedNetwork::network).anyMatch(isEmpty)
+                    || peer.view().digests().stream().anyMatch(one -> one.networks().isEmpty()))
+        .collect(Collectors.toSet());
   }
 
   /** Whether the digests alone rule out every peer. Fast enough for an event loop. */

@@ -1,5 +1,9 @@
 package org.mesohub.storage.scan;
 
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.ColumnVector;
+import java.util.function.ToLongFunction;
+import java.util.function.Function;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,17 +19,73 @@ import org.mesohub.storage.catalog.CatalogueState;
  */
 record OverlapPlaces(
     BiFunction<CatalogueState, Query, Answer> open, CatalogueState state, long commit) {
+  private record Coordinate(
+      String variable, Function<StationSummary, String> text, ToLongFunction<StationSummary> age) {
+    long observed(StationSummary rows) {
+      return rows.lastMicros() - age.applyAsLong(rows);
+    }
+  }
+
+  private static final Coordinate LATITUDE =
+      new Coordinate("latitude", StationSummary::latitude, StationSummary::positionAgeMicros);
+  private static final Coordinate LONGITUDE =
+      new Coordinate("longitude", StationSummary::longitude, StationSummary::positionAgeMicros);
+  private static final Coordinate ELEVATION =
+      new Coordinate(
+          "surface_altitude", StationSummary::elevation, StationSummary::elevationAgeMicros);
+
   /**
    * @param sum the sum of {@code parts}, which are the summaries of each id
    */
   StationSummary resolve(StationKey id, StationSummary sum, List<StationSummary> parts) {
+    return new StationSummary(
+        sum.key(),
+        sum.firstMicros(),
+        sum.lastMicros(),
+        sum.rows(),
+        last(LATITUDE, id, sum, parts),
+        last(LONGITUDE, id, sum, parts),
+        last(ELEVATION, id, sum, parts),
+        sum.variables(),
+        places(id, sum, parts),
+        sum.positionAgeMicros(),
+        sum.elevationAgeMicros());
+  }
+
+  /** The last value of a coordinate. It is read if two ids have different ones at that time. */
+  private String last(
+      Coordinate coordinate, StationKey id, StationSummary sum, List<StationSummary> parts) {
+    long time = coordinate.observed(sum);
+    String summed = coordinate.text.apply(sum);
+    if (parts.stream()
+        .filter(part -> coordinate.observed(part) == time)
+        .map(coordinate.text)
+        .allMatch(text -> text.isEmpty() || text.equals(summed))) {
+      return summed;
+    }
+    String variable = coordinate.variable;
+    var read = new StationSummary.Position(1, variable);
+    try (Answer answer = coordinates(id, new TimeRange(time, time + 1))) {
+      for (AnswerBatch batch; (batch = answer.next()) != null; ) {
+        ObservationBatch rows = batch.rows();
+        for (ColumnVector cells : rows.columns()) {
+          if (rows.rows() > 0 && cells.column().variable().equals(variable)) {
+            read.take(cells, new int[1], rows.timeMicros(), new int[] {0, 1}, 0);
+          }
+        }
+      }
+    }
+    return read.text[0].isEmpty() ? summed : read.text[0];
+  }
+
+  private List<StationPlace> places(StationKey id, StationSummary sum, List<StationSummary> parts) {
     TimeRange overlap = overlap(parts);
     if (overlap.isEmpty()
         || sum.places().size() >= StationPlace.PLACES_MAX
         || parts.stream()
             .flatMap(part -> part.places().stream())
             .allMatch(sum.places().get(0)::isNear)) {
-      return sum;
+      return sum.places();
     }
     var places = new ArrayList<>(sum.places());
     places.removeIf(place -> place.sinceMicros() >= overlap.fromMicros());
@@ -40,19 +100,8 @@ record OverlapPlaces(
         .filter(place -> place.sinceMicros() > readUntil)
         .sorted(Comparator.comparingLong(StationPlace::sinceMicros))
         .forEach(place -> place.addTo(places));
-    return new StationSummary(
-        sum.key(),
-        sum.firstMicros(),
-        sum.lastMicros(),
-        sum.rows(),
-        sum.latitude(),
-        sum.longitude(),
-        sum.elevation(),
-        sum.variables(),
-        List.copyOf(
-            places.subList(Math.max(0, places.size() - StationPlace.PLACES_MAX), places.size())),
-        sum.positionAgeMicros(),
-        sum.elevationAgeMicros());
+    return List.copyOf(
+        places.subList(Math.max(0, places.size() - StationPlace.PLACES_MAX), places.size()));
   }
 
   private static TimeRange overlap(List<StationSummary> parts) {
@@ -75,14 +124,7 @@ record OverlapPlaces(
 
   /** Adds the places of rows through the first from {@code end} on, whose time it returns. */
   private long read(StationKey id, TimeRange range, long end, List<StationPlace> places) {
-    var station = List.of(new StationSelector(id.network(), id.station()));
-    Query query =
-        Query.builder(Selection.ALL.withRange(range).withStations(station))
-            .variables(StationSummaryCollector.POSITION)
-            .rules(RuleMode.RAW)
-            .asOfCommit(commit < state.commit() ? commit : 0)
-            .build();
-    try (Answer rows = open.apply(state, query)) {
+    try (Answer rows = coordinates(id, range)) {
       for (AnswerBatch batch; (batch = rows.next()) != null; ) {
         for (StationPlace place : StationSummaryCollector.placesOfRows(batch.rows())) {
           place.addTo(places);
@@ -93,5 +135,16 @@ record OverlapPlaces(
       }
     }
     return range.toMicros();
+  }
+
+  private Answer coordinates(StationKey id, TimeRange range) {
+    var station = List.of(new StationSelector(id.network(), id.station()));
+    return open.apply(
+        state,
+        Query.builder(Selection.ALL.withRange(range).withStations(station))
+            .variables(StationSummaryCollector.POSITION)
+            .rules(RuleMode.RAW)
+            .asOfCommit(commit < state.commit() ? commit : 0)
+            .build());
   }
 }

@@ -210,7 +210,7 @@ public final class StoredStations {
                 : of(state, commit, id, unreadable);
         if (part != null) {
           parts.add(part);
-          merged.merge(current, part, StoredStations::joined);
+          merged.merge(current, part, (later, former) -> former.plus(later));
         }
       }
       try {
@@ -254,13 +254,6 @@ public final class StoredStations {
     return run.body() instanceof RunRef.Body.Inline inline
         ? Chunk.open(inline.chunk())
         : chunks.chunk(id);
-  }
-
-  /** Of two ids that end at the same time, the one that begins later has the position. */
-  private static StationSummary joined(StationSummary current, StationSummary former) {
-    return former.firstMicros() > current.firstMicros()
-        ? current.plus(former)
-        : former.plus(current);
   }
 
   /**

@@ -181,10 +181,43 @@ class StationDaysIT {
             assertThat(wetDay("reader", RAIN + "hill@owner/LATER&scope=local", "sum"))
                 .containsExactly(FIRST + " America/Chicago"));
     all.node("owner").close();
+    all.node("reader").close();
+    all.start("reader");
     assertThat(wetDay("reader", RAIN + "hill@owner/LOCAL&scope=local", "sum"))
         .containsExactly(FIRST + " America/Denver");
     assertThat(wetDay("reader", RAIN + "hill@owner/PLAIN&scope=local", "sum"))
         .containsExactly(FIRST + " America/Chicago");
+  }
+
+  @Test
+  void otherClustersListANetworkBeforeItsFirstRow() throws Exception {
+    all.put("owner", "network,station,name,latitude,longitude", "planned,MAST,Old mill,50,4");
+    all.start("partner");
+    all.start("peer");
+    all.partners("owner", "--share planned", "partner", "");
+    all.add("peer", "owner");
+    for (String at : List.of("partner", "peer")) {
+      for (String selected : List.of("", " --network planned", " -s MAST")) {
+        eventually(
+            at + selected,
+            () -> assertThat(all.run(at, "stations -f csv" + selected)).contains("Old mill"));
+      }
+    }
+  }
+
+  @Test
+  void mergedIdsWithCoordinatesOfOneTimeAreListedAsTheirRowShows() throws Exception {
+    String heading = "network,station,time,latitude,longitude,surface_altitude[m],air_temperature[Cel]";
+    for (String network : List.of("first", "second")) {
+      List<String> rows =
+          List.of(
+              network + ",OLD,2024-07-01T00:00Z,50.5,4.5,111,9",
+              network + ",NEW,2024-07-01T00:00Z,60.5,5.5,222,9");
+      (network.equals("first") ? rows : rows.reversed()).forEach(row -> all.put("owner", heading, row));
+      all.run("owner", "station rename %s/OLD NEW".formatted(network));
+      assertThat(all.run("owner", "stations -f csv --network " + network))
+          .contains(network.equals("first") ? "60.5,5.5,222" : "50.5,4.5,111");
+    }
   }
 
   @Test

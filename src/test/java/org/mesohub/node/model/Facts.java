@@ -19,7 +19,7 @@ final class Facts {
   private final Map<String, Object> values = new TreeMap<>();
   private final Map<String, Double> tolerances = new HashMap<>();
   private final Set<String> optional = new HashSet<>();
-  private final Map<String, Set<Double>> alternatives = new HashMap<>();
+
 
   /** Adds a fact, unless the value is null, empty or NaN. A name may occur only once. */
   void put(String name, @Nullable Object value) {
@@ -48,11 +48,6 @@ final class Facts {
     optional.add(name);
   }
 
-  /** Lets an answer have another number for a fact, within the same tolerance. */
-  void allowInstead(String name, double value) {
-    alternatives.computeIfAbsent(name, absent -> new HashSet<>()).add(value);
-  }
-
   /** The number of required facts about a network. */
   long count(String network) {
     return values.keySet().stream()
@@ -77,8 +72,7 @@ final class Facts {
 
   private boolean accepts(String name, @Nullable Object actual) {
     if (actual instanceof Double number && values.get(name) instanceof Double expected) {
-      return Stream.concat(Stream.of(expected), alternatives.getOrDefault(name, Set.of()).stream())
-          .anyMatch(one -> Math.abs(number - one) <= tolerances.getOrDefault(name, TOLERANCE));
+      return Math.abs(number - expected) <= tolerances.getOrDefault(name, TOLERANCE);
     }
     return actual == null ? optional.contains(name) : actual.equals(values.get(name));
   }

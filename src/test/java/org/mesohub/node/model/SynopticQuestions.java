@@ -74,25 +74,9 @@ final class SynopticQuestions {
             .expected()
             .put(station.id() + " ELEVATION", listed.place().elevation() / 0.3048, 0.1);
       }
-      allowKnownFaults(inquiry, station);
     }
     for (JsonObject station : stations(inquiry, "metadata?output=json")) {
       inquiry.actual().putColumns(id(station), station.getMap(), METADATA);
-    }
-  }
-
-  /** The two faults of station lists in docs/reference/known-faults.md. */
-  private static void allowKnownFaults(Inquiry inquiry, Station station) {
-    Facts expected = inquiry.expected();
-    for (Place place : station.tiedPlaces()) {
-      expected.allowInstead(station.id() + " LATITUDE", place.latitude());
-      expected.allowInstead(station.id() + " LONGITUDE", place.longitude());
-      expected.allowInstead(station.id() + " ELEVATION", place.elevation() / 0.3048);
-    }
-    boolean isRemote =
-        station.network().contains("@") || inquiry.client().cluster().equals(World.PEER);
-    if (isRemote && Filter.ALL.in(station.network()).rows(inquiry.view()).isEmpty()) {
-      METADATA.forEach(field -> expected.allowAbsence(station.id() + " " + field));
     }
   }
 

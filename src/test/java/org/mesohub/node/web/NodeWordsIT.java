@@ -316,7 +316,8 @@ class NodeWordsIT {
     for (Instant at = morning.minus(10, ChronoUnit.DAYS);
         !at.isAfter(now);
         at = at.plus(1, ChronoUnit.DAYS)) {
-      daily.append("DAILY,%s,3\n".formatted(at));
+      // Ten equal amounts in a row would be a stuck gauge, which is not ranked.
+      daily.append("DAILY,%s,%d\n".formatted(at, at.until(now, ChronoUnit.DAYS) < 8 ? 3 : 1));
     }
     send("observations/hourly.csv?network=gauges", hourly.toString());
     send("observations/daily.csv?network=gauges", daily.toString());

@@ -26,9 +26,6 @@ public final class Station {
   /** The coordinates that were put, by slot. */
   private final TreeMap<Integer, Place> reported = new TreeMap<>();
 
-  /** The coordinates of each id in the last slot that has any. */
-  private final List<Place> lastReported = new ArrayList<>();
-
   Station(Register register, String id, String qualifier, Map<Writes.Cell, Writes.Version> stored) {
     this.qualifier = qualifier;
     this.register = register;
@@ -46,15 +43,6 @@ public final class Station {
     });
     newest.forEach((slot, versions) -> reported.put(slot, Place.of(values(versions))));
     reported.values().removeIf(Objects::isNull);
-    if (!reported.isEmpty()) {
-      var byId = new HashMap<Key, Map<Variable, Double>>();
-      rivals
-          .get(reported.lastKey())
-          .forEach((cell, version) ->
-              byId.computeIfAbsent(cell.key(), absent -> new HashMap<>())
-                  .put(cell.variable(), version.value()));
-      byId.values().stream().map(Place::of).filter(Objects::nonNull).forEach(lastReported::add);
-    }
     newest.forEach((slot, versions) ->
         rows.add(row(slot, versions, preferringGood(versions, rivals.get(slot)))));
   }
@@ -142,11 +130,6 @@ public final class Station {
       listed = listed.orElse(record(slot));
     }
     return listed;
-  }
-
-  /** The places of joined ids that last reported at the same time. A list may show any of them. */
-  public List<Place> tiedPlaces() {
-    return lastReported.size() > 1 ? lastReported : List.of();
   }
 
   /** The last row that has a value of a variable which is not flagged as bad. */
