@@ -1,5 +1,6 @@
 package org.mesohub.query.question;
 
+import org.mesohub.storage.scan.ScanHint;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -49,7 +50,8 @@ public record CheckReads(Source source, Query options) implements Observations {
       Set<String> variables,
       TimeRange range,
       Consumer<ObservationBatch> rows) {
-    source.read(query(select(Selection.ALL, stations, range), variables), false, rows);
+    Query history = query(select(Selection.ALL, stations, range), variables);
+    source.read(history.hinting(ScanHint.BY_STATION), false, rows);
   }
 
   @Override
@@ -106,7 +108,7 @@ public record CheckReads(Source source, Query options) implements Observations {
   }
 
   private Query query(Selection rows, Set<String> variables) {
-    return options.toBuilder().selection(rows).variables(List.copyOf(variables)).build();
+    return options.toBuilder().selection(rows).variables(List.copyOf(variables)).limit(0).build();
   }
 
   private static Selection select(Selection within, Set<StationKey> stations, TimeRange range) {

@@ -1,5 +1,6 @@
 package org.mesohub.query.question;
 
+import org.mesohub.storage.scan.ScanHint;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.HashSet;
@@ -103,7 +104,7 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
 
   @Override
   public void read(Query query, boolean selected, Consumer<ObservationBatch> rows) {
-    Query sent = query.of(forPeers(query.selection()), 0);
+    Query sent = query.selecting(forPeers(query.selection()));
     AnswerStream read =
         drain(selected ? reads : around, sent, selected ? rows.andThen(this::survey) : rows);
     if (selected) {
@@ -118,7 +119,7 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
             // Held values would look like those of a stuck sensor.
             StoredNames.resolveVariables(from, query)
                 .compose(named -> StoredNames.resolveConditions(from, named, List.of()))
-                .compose(stored -> from.prepare(stored, false))
+                .compose(stored -> from.prepare(stored.hinting(query.hint()), false))
                 .compose(one -> one.begin().andThen(begun -> one.close())),
         open -> await(() -> ResultDrain.into(open, batch -> rows.accept(batch.rows()))),
         AnswerStream::close);

@@ -1,5 +1,6 @@
 package org.mesohub.weather.check;
 
+import java.util.Comparator;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -119,8 +120,15 @@ final class Background {
   /** Analyses the series after the last rows, and prepares the checks of a range. */
   void finish(TimeRange range) {
     bySite.values().forEach(site -> TemporalChecks.finish(site.values()));
+    // A rejection affects the later ones, so their order must not be that in which rows arrived.
     List<CheckedSeries> all =
-        bySite.values().stream().flatMap(site -> site.values().stream()).toList();
+        bySite.values().stream()
+            .flatMap(site -> site.values().stream())
+            .sorted(
+                Comparator.comparing((CheckedSeries one) -> one.site.station())
+                    .thenComparingLong(one -> one.site.period().fromMicros())
+                    .thenComparing(one -> one.quantity))
+            .toList();
     // In the order of their ids, faulty temperatures are rejected before barometers need them.
     for (List<CheckedSeries> variable :
         all.stream()
@@ -163,19 +171,22 @@ final class Background {
    * only the offsets that are the largest among their neighbours, and the rest are tested again.
    */
   private static void rejectShifts(List<CheckedSeries> linked) {
-    var levels = new LinkedHashMap<CheckedSeries, List<Shift>>();
+    var searches = new LinkedHashMap<CheckedSeries, Search>();
+    var changed = new HashSet<CheckedSeries>();
     List<CheckedSeries> pending = linked;
     for (int round = 0; round < ROUNDS_MAX && !pending.isEmpty(); round++) {
       var offsets = new LinkedHashMap<CheckedSeries, List<Shift>>();
       for (CheckedSeries series : pending) {
-        var differences = new DailyDifferences(series);
-        double[] level = differences.level();
-        series.hasBaseline |= OffsetSearch.hasBaseline(level);
-        series.hasLevel = differences.hasElevations();
-        offsets.put(series, OffsetSearch.find(differences, level));
-        levels.put(series, series.isStandard() ? LevelSearch.find(differences, level) : List.of());
+        Search last = searches.get(series);
+        if (last == null || changed.contains(series)) {
+          last = Search.of(new DailyDifferences(series));
+        } else if (series.neighbours.stream().anyMatch(changed::contains)) {
+          last = Search.of(last.differences.updated(changed));
+        }
+        searches.put(series, last);
+        offsets.put(series, last.offsets);
       }
-      var changed = new HashSet<CheckedSeries>();
+      changed.clear();
       offsets.forEach((series, shifts) -> {
         for (Shift shift : shifts) {
           if (series.neighbours.stream()
@@ -195,7 +206,21 @@ final class Background {
                       || series.neighbours.stream().anyMatch(changed::contains))
               .toList();
     }
-    levels.forEach(
-        (series, shifts) -> shifts.forEach(shift -> series.reject(shift.toFault(series))));
+    searches.forEach(
+        (series, last) -> last.levels.forEach(shift -> series.reject(shift.toFault(series))));
+  }
+
+  /** The shifts of a series, which hold until it or a neighbour loses values. */
+  private record Search(DailyDifferences differences, List<Shift> offsets, List<Shift> levels) {
+    static Search of(DailyDifferences differences) {
+      CheckedSeries series = differences.series;
+      double[] level = differences.level();
+      series.hasBaseline |= OffsetSearch.hasBaseline(level);
+      series.hasLevel = differences.hasElevations();
+      return new Search(
+          differences,
+          OffsetSearch.find(differences, level),
+          series.isStandard() ? LevelSearch.find(differences, level) : List.of());
+    }
   }
 }

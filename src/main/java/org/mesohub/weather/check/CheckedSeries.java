@@ -209,6 +209,24 @@ final class CheckedSeries {
     return neighbour.at(hour) + (air == null ? 0 : air.excess(neighbour.site, hour));
   }
 
+  /** Fills an array with {@link #at(int)} of the hours from {@code from} on. */
+  void copy(int from, float[] into) {
+    Arrays.fill(into, Float.NaN);
+    int first = Math.max(from, firstHour);
+    int end = Math.min(from + into.length, endHour);
+    if (first < end) {
+      System.arraycopy(hours, first - firstHour, into, first - from, end - first);
+    }
+  }
+
+  /** The same with {@link #at(int, CheckedSeries)}. */
+  void copy(int from, CheckedSeries neighbour, float[] into) {
+    neighbour.copy(from, into);
+    for (int i = 0; air != null && i < into.length; i++) {
+      into[i] += air.excess(neighbour.site, from + i);
+    }
+  }
+
   /** The site's longest hourly series of a variable near the ground; null if it has none. */
   @Nullable CheckedSeries sibling(String variable) {
     return siblings.stream()

@@ -1,5 +1,7 @@
 package org.mesohub.weather.check;
 
+import java.util.function.Predicate;
+import java.util.Set;
 import java.util.Arrays;
 import java.util.function.DoubleUnaryOperator;
 
@@ -34,7 +36,8 @@ final class DailyDifferences {
     this.series = series;
     firstDay = Math.floorDiv(series.firstHour(), 24);
     days = Math.floorDiv(series.endHour() - 1, 24) + 1 - firstDay;
-    values = series.neighbours.stream().map(this::differences).toArray(float[][]::new);
+    values = new float[series.neighbours.size()][];
+    compare(any -> true);
     shapes = new float[4][days];
     for (int day = 0; day < days; day++) {
       addShape(day);
@@ -45,6 +48,25 @@ final class DailyDifferences {
         series.neighbours.stream()
             .mapToDouble(other -> own - profile.applyAsDouble(other.site.elevation()))
             .toArray();
+  }
+
+  /** Compares again with the neighbours that have lost values. The series must have lost none. */
+  DailyDifferences updated(Set<CheckedSeries> changed) {
+    compare(changed::contains);
+    return this;
+  }
+
+  private void compare(Predicate<CheckedSeries> neighbours) {
+    var own = new float[24 * days];
+    var theirs = new float[own.length];
+    series.copy(hour(0), own);
+    for (int i = 0; i < values.length; i++) {
+      CheckedSeries other = series.neighbours.get(i);
+      if (neighbours.test(other)) {
+        series.copy(hour(0), other, theirs);
+        values[i] = differences(own, theirs);
+      }
+    }
   }
 
   private void addShape(int day) {
@@ -58,23 +80,25 @@ final class DailyDifferences {
     }
   }
 
-  private float[] differences(CheckedSeries other) {
+  private float[] differences(float[] own, float[] theirs) {
     var means = new float[days];
     var present = new int[days];
     var byHour = new double[24];
     var counts = new int[24];
     for (int day = 0; day < days; day++) {
       double sum = 0;
-      for (int hour = 0, first = hour(day); hour < 24; hour++) {
-        float difference = series.at(first + hour) - series.at(first + hour, other);
+      int hours = 0;
+      for (int hour = 0; hour < 24; hour++) {
+        float difference = own[24 * day + hour] - theirs[24 * day + hour];
         if (!Float.isNaN(difference)) {
           sum += difference;
-          present[day] |= 1 << hour;
+          hours |= 1 << hour;
           byHour[hour] += difference;
           counts[hour]++;
         }
       }
-      means[day] = (float) (sum / Integer.bitCount(present[day]));
+      present[day] = hours;
+      means[day] = (float) (sum / Integer.bitCount(hours));
     }
     int most = Arrays.stream(counts).max().orElseThrow();
     int usualHours = 0;

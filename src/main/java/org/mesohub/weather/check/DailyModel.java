@@ -31,6 +31,9 @@ final class DailyModel {
   /** By the bit set of the predictors that a day has. */
   private final Map<Integer, double[]> weights = new HashMap<>();
 
+  /** By day, the {@link #medianResidual}; NaN until it is known. */
+  private final double[] medians;
+
   /** Fits the days {@code from} to {@code to - 1}. */
   DailyModel(DailyDifferences differences, int from, int to) {
     this.differences = differences;
@@ -60,6 +63,8 @@ final class DailyModel {
       usual[i] = Sample.median(own);
     }
     covariance = covariance(from, to);
+    medians = new double[differences.days];
+    Arrays.fill(medians, Double.NaN);
   }
 
   private double[][] covariance(int from, int to) {
@@ -80,8 +85,10 @@ final class DailyModel {
           }
           double weight = 9 * scale * scale / (largest * largest);
           for (int i = 0; i < size; i++) {
+            double[] row = sums[i];
+            double weighted = weight * change[i];
             for (int j = 0; j <= i; j++) {
-              sums[i][j] += weight * change[i] * change[j];
+              row[j] += weighted * change[j];
             }
           }
         }
@@ -164,8 +171,11 @@ final class DailyModel {
 
   /** As {@link #residual}, by the median of the neighbours: a few faulty ones cannot move it. */
   double medianResidual(int day) {
-    double[] anomalies = anomalies(day);
-    return Sample.median(Arrays.copyOf(anomalies, Math.min(anomalies.length, used.length)));
+    if (Double.isNaN(medians[day])) {
+      double[] anomalies = anomalies(day);
+      medians[day] = Sample.median(Arrays.copyOf(anomalies, Math.min(anomalies.length, used.length)));
+    }
+    return medians[day];
   }
 
   List<StationKey> neighbours() {

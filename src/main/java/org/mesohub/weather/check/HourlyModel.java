@@ -31,20 +31,23 @@ final class HourlyModel {
       present += Float.isNaN(own[i]) ? 0 : 1;
     }
     // Neighbours that report less often are used only if there are few others.
+    var theirs = new float[own.length];
     for (int needed : new int[] {present / 2, 0}) {
       for (CheckedSeries other : series.neighbours) {
         if (neighbours.size() < (needed > 0 ? NEIGHBOURS_MAX : 5) && !neighbours.contains(other)) {
-          fit(own, from, other, Math.max(COMMON_HOURS_MIN, needed), series.spatial().scale());
+          series.copy(from, other, theirs);
+          fit(own, theirs, from, other, Math.max(COMMON_HOURS_MIN, needed));
         }
       }
     }
   }
 
-  private void fit(float[] own, int from, CheckedSeries other, int needed, double scale) {
+  private void fit(float[] own, float[] theirs, int from, CheckedSeries other, int needed) {
+    double scale = series.spatial().scale();
     double sum = 0;
     int count = 0;
     for (int i = 0; i < own.length; i++) {
-      float difference = own[i] - series.at(from + i, other);
+      float difference = own[i] - theirs[i];
       if (!Float.isNaN(difference)) {
         sum += difference;
         count++;
@@ -59,7 +62,7 @@ final class HourlyModel {
     var byHour = new double[24];
     var counts = new int[24];
     for (int i = 0, hour = Math.floorMod(from, 24); i < own.length; i++) {
-      double anomaly = own[i] - series.at(from + i, other) - mean;
+      double anomaly = own[i] - theirs[i] - mean;
       if (!Double.isNaN(anomaly)) {
         anomaly = anomaly > clip ? clip : anomaly < -clip ? -clip : anomaly;
         byHour[hour] += anomaly;

@@ -56,6 +56,9 @@ final class OffsetSearch {
 
   private final double strictness;
 
+  /** Whether the site explains values that are too low. */
+  private final boolean mayBeDry;
+
   private OffsetSearch(
       DailyDifferences differences, double[] level, DailyModel model, int from, boolean byMedian) {
     this.differences = differences;
@@ -63,6 +66,7 @@ final class OffsetSearch {
     this.model = model;
     scale = differences.series.spatial().scale();
     residual = byMedian ? model::medianResidual : model::residual;
+    mayBeDry = Witnesses.isDrySummit(differences.series, -1);
     strictness = byMedian ? BY_MEDIAN : 1;
     residuals = new double[Math.min(differences.days, from + 3 * BASELINE_DAYS)];
     for (int day = Math.max(0, from - BASELINE_DAYS); day < residuals.length; day++) {
@@ -153,7 +157,7 @@ final class OffsetSearch {
       int from, int to, Sample window, Sample baseline, double factor, boolean ambiguous) {
     double shift = window.mean() - baseline.mean();
     double size = Math.abs(shift) / scale;
-    if (size < LIMIT_MIN || Witnesses.isDrySummit(differences.series, shift)) {
+    if (size < LIMIT_MIN || (shift < 0 && mayBeDry)) {
       return null;
     }
     double growth =

@@ -1,5 +1,6 @@
 package org.mesohub.storage.scan;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -294,6 +295,50 @@ class TiledQueriesTest {
     world.chunks.clear();
 
     assertThat(read(answer, query)).isNotEmpty().isEqualTo(expected);
+  }
+
+  /** Three days of all stations, each with more rows a day than a window of 400 cells holds. */
+  private static World busyDays() {
+    var rows = new TreeMap<RowKey, Version>();
+    for (StationKey station : World.STATIONS) {
+      for (int step = 0; step < 3 * 144; step++) {
+        var key = new RowKey(station, 18_000 * Day.MICROS + step * 10 * World.MINUTE);
+        var value = new Decimal(step + station.hashCode() % 100, 1);
+        rows.put(key, new Version(key, Map.of(FAHRENHEIT, value), Origin.local("", "")));
+      }
+    }
+    World world = World.of(List.copyOf(rows.values()));
+    world.nowMicros = LATER;
+    return world;
+  }
+
+  @Test
+  void daysThatAreTooLargeToSortComeFromTilesOrContinueFromChunks() throws IOException {
+    World world = busyDays();
+    Query query =
+        Query.of(
+            Selection.ALL.withStations(
+                Stream.of("A", "1/KSLC", "8/Z9", "10/m").map(StationSelector::parse).toList()));
+    List<Sourced> expected = read(plain(world).open(world.state(), query), query);
+    assertThat(expected).hasSize(7 * 3 * 144);
+    var settings = new TileSettings("", 1, 100, 1, 100, 200, 400, 1 << 20);
+
+    for (int tenth = 0; tenth < 10; tenth++) {
+      tiles.files.clear();
+      Answer answer = openBuilt(plain(world).withTiles(tiles, settings), world, query);
+      for (var file : tiles.files.entrySet()) {
+        if (!file.getKey().endsWith(".keys")) {
+          file.getValue()[file.getValue().length * tenth / 10] ^= 1;
+        }
+      }
+      assertThat(read(answer, query)).as("damage at %d/10", tenth).isEqualTo(expected);
+    }
+    assertThat(tiles.discarded).hasValueGreaterThan(2);
+
+    tiles.files.clear();
+    Answer answer = openBuilt(plain(world).withTiles(tiles, settings), world, query);
+    world.chunks.clear();
+    assertThat(read(answer, query)).isEqualTo(expected);
   }
 
   @Test

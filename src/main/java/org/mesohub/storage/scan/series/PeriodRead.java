@@ -1,5 +1,6 @@
 package org.mesohub.storage.scan.series;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.util.List;
 import org.mesohub.observation.Column;
@@ -39,6 +40,14 @@ record PeriodRead(
   OpenTile open(int tile, List<Column> some) throws IOException {
     List<TileIndex> own = some.stream().map(this::index).toList();
     return new OpenTile(reader, index, some, own, tile);
+  }
+
+  /** The size of some tiles in all the files of the scan. */
+  long bytes(List<Integer> some) {
+    return Stream.concat(Stream.of(index), indexes.stream())
+        .filter(file -> !file.tiles().isEmpty())
+        .mapToLong(file -> some.stream().mapToLong(tile -> file.tiles().get(tile).length()).sum())
+        .sum();
   }
 
   /** Of one of the scan's columns. */

@@ -20,8 +20,9 @@ import org.mesohub.storage.scan.tile.Tile;
 
 /**
  * Scans tiles of one period. Rows stream as they are stored if that is the wanted order. Otherwise
- * windows of days are collected and sorted. If too many rows match for that, or a file is
- * unreadable, the rest of the range is read from chunks.
+ * windows of days are collected and sorted. If too many rows match for that, it takes the {@link
+ * StationsInTurn}. If they are too many, or a file is unreadable, the rest of the range is read from
+ * chunks.
  */
 final class SeriesScan implements HitCursor {
   /** Each window decodes the blocks that overlap it, so many windows are slower than chunks. */
@@ -66,6 +67,7 @@ final class SeriesScan implements HitCursor {
 
   private int windowDays;
   private int nextBlock;
+  private @Nullable StationsInTurn stations;
 
   /**
    * @param tiles those of the read that may have matches, at least one
@@ -117,7 +119,33 @@ final class SeriesScan implements HitCursor {
       }
       windowDays = (int) (TilePeriod.days(window) * share * WINDOW_FILL);
     }
-    return fromChunks();
+    if (stations == null && shared.best == null) {
+      stations = StationsInTurn.of(read, tiles, shared.settings);
+    }
+    StationsInTurn turns = stations;
+    if (turns == null) {
+      return fromChunks();
+    }
+    turns.rewind();
+    TimeRange day = take(Math.min(rest.toMicros(), rest.firstDay().endMicros()));
+    return () -> nextInTurn(turns, first, day);
+  }
+
+  private @Nullable Hits nextInTurn(StationsInTurn turns, OpenTile first, TimeRange day) {
+    var rows = new HitCollector(first, shared.returned, 0);
+    try {
+      for (List<SeriesBlock> blocks;
+          rows.rows() < batchRows && !(blocks = turns.next(day)).isEmpty(); ) {
+        blocks.forEach(block -> addMatches(block, day, null, rows));
+      }
+    } catch (IOException discarded) {
+      ScanContext all = read.fallback(day);
+      current =
+          ScanTask.chain(
+              shared.fromChunks.apply(all.withScope(all.scope().without(turns.passed()))));
+      return rows.rows() == 0 ? current.next() : rows.asAdded();
+    }
+    return rows.rows() == 0 ? null : rows.asAdded();
   }
 
   private HitCursor fromChunks() {
