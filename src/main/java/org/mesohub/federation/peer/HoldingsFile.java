@@ -1,8 +1,7 @@
 package org.mesohub.federation.peer;
 
-import org.mesohub.api.ListedSettings;
-import com.google.gson.GsonBuilder;
 import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnnouncedNetwork;
+import org.mesohub.api.ListedSettings;
 import org.mesohub.support.disk.DurableFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +42,12 @@ public record HoldingsFile(
 
   public static HoldingsFile of(PeerTracker peer) {
     return new HoldingsFile(
-        FORMAT, peer.peer().joint(), peer.former(), peer.remembered(), peer.announced(), peer.listedSettings());
+        FORMAT,
+        peer.peer().joint(),
+        peer.former(),
+        peer.remembered(),
+        peer.announced(),
+        peer.listedSettings());
   }
 
   /** Restores a tracker, unless the file is missing, damaged, or of another format or naming. */
@@ -61,7 +66,10 @@ public record HoldingsFile(
             .stations()
             .replaceAll((network, ids) ->
                 ids.stream().collect(Collectors.toCollection(PeerHoldings::newIds)));
-        peer.restore(stored.holdings, List.copyOf(stored.announced), Objects.requireNonNullElse(stored.settings, ListedSettings.NONE));
+        peer.restore(
+            stored.holdings,
+            List.copyOf(stored.announced),
+            Objects.requireNonNullElse(stored.settings, ListedSettings.NONE));
       }
     } catch (IOException | RuntimeException e) {
       LOG.warn(

@@ -456,7 +456,8 @@ public final class PeerTracker {
     stations = list;
   }
 
-  synchronized void restore(PeerHoldings stored, List<AnnouncedNetwork> announcement, ListedSettings settings) {
+  synchronized void restore(
+      PeerHoldings stored, List<AnnouncedNetwork> announcement, ListedSettings settings) {
     remembered = stored.with(view);
     listedSettings = settings;
     if (!negotiated) { // no heartbeat has arrived

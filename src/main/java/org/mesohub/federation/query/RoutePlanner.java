@@ -1,8 +1,5 @@
 package org.mesohub.federation.query;
 
-import org.mesohub.api.AnnouncedNetwork;
-import java.util.stream.Collectors;
-import java.util.SortedSet;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
@@ -12,10 +9,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.routing.Choice;

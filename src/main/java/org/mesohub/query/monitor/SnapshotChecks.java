@@ -67,7 +67,7 @@ record SnapshotChecks(PinnedReads snapshot, Survey peers, long nowMicros) {
     long earlierDays = days - (nowMicros - range.fromMicros()) / Day.MICROS;
     var budget =
         new CheckSuite.Budget(
-            HeapPlan.CHECKS.bytes() / CheckReads.HEAP_BYTES_PER_HOUR, earlierDays);
+            HeapPlan.CHECKS.bytes() / CheckReads.HEAP_BYTES_PER_HOUR, earlierDays, false);
     Set<StationKey> keys = checked.stream().map(Status::key).collect(Collectors.toSet());
     var found = new HashMap<StationKey, List<Finding>>();
     Query options = Query.builder(Selection.ALL).units("dictionary").build();

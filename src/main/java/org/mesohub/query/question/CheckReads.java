@@ -1,6 +1,5 @@
 package org.mesohub.query.question;
 
-import org.mesohub.storage.scan.ScanHint;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -13,6 +12,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.RuleMode;
+import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.weather.check.CheckSuite;
 import org.mesohub.weather.check.Observations;

@@ -181,7 +181,8 @@ final class CheckRun {
     var budget =
         new CheckSuite.Budget(
             source.memory.groupBytes() / CheckReads.HEAP_BYTES_PER_HOUR,
-            request.brief() ? BRIEF_DAYS : Long.MAX_VALUE);
+            request.brief() ? BRIEF_DAYS : Long.MAX_VALUE,
+            true);
     Set<String> variables = CheckQuery.variables(query.variables());
     while (true) {
       var outcomes = new CheckOutcomes(source.memory::holdOutcomes);

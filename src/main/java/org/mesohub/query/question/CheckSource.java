@@ -1,6 +1,5 @@
 package org.mesohub.query.question;
 
-import org.mesohub.storage.scan.ScanHint;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.HashSet;
@@ -13,6 +12,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.NodeApi.StationInfo;
@@ -40,7 +40,7 @@ import org.mesohub.weather.statistics.Workspace;
  * what they report beside rows.
  */
 final class CheckSource implements CheckReads.Source, AutoCloseable {
-  /** For more stations than this, a read names none, unless it must avoid one that has failed. */
+  /** The stations that one read names. */
   private static final int NAMED_MAX = 2_000;
 
   final CheckMemory memory = new CheckMemory();
@@ -104,12 +104,18 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
 
   @Override
   public void read(Query query, boolean selected, Consumer<ObservationBatch> rows) {
-    Query sent = query.selecting(forPeers(query.selection()));
-    AnswerStream read =
-        drain(selected ? reads : around, sent, selected ? rows.andThen(this::survey) : rows);
-    if (selected) {
-      read.peers().forEach(peer -> peers.merge(peer.cluster(), peer, PeerOutcome::merge));
-      sources.include(read.sources());
+    Selection all = query.selection();
+    boolean areMost = all.stations().size() > Math.max(NAMED_MAX, stations.size() / 2);
+    for (Selection part : areMost && failed.isEmpty() ? unnamed(all) : parts(all)) {
+      AnswerStream read =
+          drain(
+              selected ? reads : around,
+              query.selecting(part),
+              selected ? rows.andThen(this::survey) : rows);
+      if (selected) {
+        read.peers().forEach(peer -> peers.merge(peer.cluster(), peer, PeerOutcome::merge));
+        sources.include(read.sources());
+      }
     }
   }
 
@@ -135,17 +141,8 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
 
   @Override
   public void aggregate(StatisticsOptions options, Consumer<StatisticsRow> rows) {
-    Selection all = options.selection;
-    List<StationSelector> named = all.stations();
-    if (named.isEmpty() || !canName(named)) {
-      aggregate(options, all.withStations(List.of()), rows);
-      return;
-    }
     // Statistics hold a state for each station that they read.
-    for (int from = 0; from < named.size(); from += NAMED_MAX) {
-      var some = named.subList(from, Math.min(named.size(), from + NAMED_MAX));
-      aggregate(options, all.withStations(some), rows);
-    }
+    parts(options.selection).forEach(part -> aggregate(options, part, rows));
   }
 
   private void aggregate(StatisticsOptions all, Selection part, Consumer<StatisticsRow> rows) {
@@ -171,15 +168,16 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
     return result;
   }
 
-  /** A request to a peer cannot name any number of stations. */
-  private Selection forPeers(Selection rows) {
-    boolean areFew = rows.stations().size() <= NAMED_MAX || !failed.isEmpty();
-    return areFew && canName(rows.stations()) ? rows : rows.withStations(List.of());
+  /** A request to a peer can name neither any number of stations nor a network with a slash. */
+  private static List<Selection> parts(Selection all) {
+    List<StationSelector> named = all.stations();
+    return named.isEmpty() || named.stream().anyMatch(one -> one.network().contains("/"))
+        ? unnamed(all)
+        : named.stream().gather(Gatherers.windowFixed(NAMED_MAX)).map(all::withStations).toList();
   }
 
-  /** A request to a peer cannot name a network with a slash. */
-  private static boolean canName(List<StationSelector> stations) {
-    return stations.stream().noneMatch(one -> one.network().contains("/"));
+  private static List<Selection> unnamed(Selection all) {
+    return List.of(all.withStations(List.of()));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package org.mesohub.storage.scan;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 
@@ -25,6 +26,18 @@ public final class DaySet {
 
   public long[] column() {
     return Arrays.copyOf(bounds, size);
+  }
+
+  /** Sets the bits of a column's days that overlap a range, counted from the range's first day. */
+  public static void mark(long[] column, TimeRange range, BitSet days) {
+    int first = Day.epochDayOf(range.fromMicros());
+    for (int i = 0; i < column.length; i += 2) {
+      long from = Math.max(column[i], range.fromMicros());
+      long to = Math.min(column[i + 1], range.toMicros());
+      if (from < to) {
+        days.set(Day.epochDayOf(from) - first, Day.epochDayOf(to - 1) - first + 1);
+      }
+    }
   }
 
   public static boolean overlaps(long[] column, TimeRange range) {

@@ -1,13 +1,13 @@
 package org.mesohub.storage.scan;
 
-import org.mesohub.observation.ObservationBatch;
-import org.mesohub.observation.ColumnVector;
-import java.util.function.ToLongFunction;
-import java.util.function.Function;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;

@@ -1,7 +1,7 @@
 package org.mesohub.weather.check;
 
-import java.util.Comparator;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -30,11 +31,13 @@ final class Background {
   private final Rules rules;
   private final TimeRange context;
   private final HourArrays arrays;
+  private final boolean isParallel;
   private final Map<CheckedSite, Map<Column, CheckedSeries>> bySite = new LinkedHashMap<>();
   private final Set<CheckedSite> checked;
   private final Map<CheckedSite, Map<List<Column>, SensorPair>> pairs = new HashMap<>();
 
-  Background(ReadPlan plan, Rules rules, HourArrays arrays) {
+  Background(ReadPlan plan, Rules rules, HourArrays arrays, boolean isParallel) {
+    this.isParallel = isParallel;
     this.arrays = arrays;
     checked = plan.checked();
     sites = plan.needed().stream().collect(Collectors.groupingBy(CheckedSite::station));
@@ -170,21 +173,19 @@ final class Background {
    * A faulty station shifts the residuals of its neighbours too, but by less. So each round rejects
    * only the offsets that are the largest among their neighbours, and the rest are tested again.
    */
-  private static void rejectShifts(List<CheckedSeries> linked) {
+  private void rejectShifts(List<CheckedSeries> linked) {
     var searches = new LinkedHashMap<CheckedSeries, Search>();
     var changed = new HashSet<CheckedSeries>();
     List<CheckedSeries> pending = linked;
     for (int round = 0; round < ROUNDS_MAX && !pending.isEmpty(); round++) {
+      List<Search> found =
+          (isParallel ? pending.parallelStream() : pending.stream())
+              .map(series -> search(series, searches.get(series), changed))
+              .toList();
       var offsets = new LinkedHashMap<CheckedSeries, List<Shift>>();
-      for (CheckedSeries series : pending) {
-        Search last = searches.get(series);
-        if (last == null || changed.contains(series)) {
-          last = Search.of(new DailyDifferences(series));
-        } else if (series.neighbours.stream().anyMatch(changed::contains)) {
-          last = Search.of(last.differences.updated(changed));
-        }
-        searches.put(series, last);
-        offsets.put(series, last.offsets);
+      for (Search one : found) {
+        searches.put(one.differences.series, one);
+        offsets.put(one.differences.series, one.offsets);
       }
       changed.clear();
       offsets.forEach((series, shifts) -> {
@@ -208,6 +209,17 @@ final class Background {
     }
     searches.forEach(
         (series, last) -> last.levels.forEach(shift -> series.reject(shift.toFault(series))));
+  }
+
+  /** Changes no values, and no other series. */
+  private static Search search(
+      CheckedSeries series, @Nullable Search last, Set<CheckedSeries> changed) {
+    if (last == null || changed.contains(series)) {
+      return Search.of(new DailyDifferences(series));
+    }
+    return series.neighbours.stream().anyMatch(changed::contains)
+        ? Search.of(last.differences.updated(changed))
+        : last;
   }
 
   /** The shifts of a series, which hold until it or a neighbour loses values. */

@@ -45,8 +45,9 @@ public final class CheckSuite {
    *
    * @param groupHoursMax the hourly values of each variable that it holds at a time
    * @param historyDaysMax it reads a few days in any case
+   * @param isParallel whether it may use all cores
    */
-  public record Budget(long groupHoursMax, long historyDaysMax) {}
+  public record Budget(long groupHoursMax, long historyDaysMax, boolean isParallel) {}
 
   private final Observations observations;
   private final List<CheckedSite> sites;
@@ -58,7 +59,7 @@ public final class CheckSuite {
    * @param edits the flags and adjustments in force, of any station and time
    */
   public CheckSuite(Observations observations, List<CheckedSite> sites, List<Edit> edits) {
-    this(observations, sites, edits, new Budget(ReadPlan.GROUP_HOURS_MAX, Long.MAX_VALUE));
+    this(observations, sites, edits, new Budget(ReadPlan.GROUP_HOURS_MAX, Long.MAX_VALUE, true));
   }
 
   public CheckSuite(
@@ -159,7 +160,8 @@ public final class CheckSuite {
     Set<String> read = withWitnesses(variables);
     read.removeIf(id -> !Limits.BY_VARIABLE.containsKey(id) && !Gauges.VARIABLES.contains(id));
     Set<StationKey> checked = stations(plan.checked());
-    var background = new Background(plan, forHistory, new HourArrays(observations::hold));
+    var background =
+        new Background(plan, forHistory, new HourArrays(observations::hold), budget.isParallel);
     boolean onlyGauges = Gauges.VARIABLES.containsAll(read);
     if (!read.isEmpty()) {
       for (TimeRange months : onlyGauges ? List.<TimeRange>of() : plan.earlierYears()) {

@@ -1,9 +1,9 @@
 package org.mesohub.weather.check;
 
-import java.util.function.Predicate;
-import java.util.Set;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.Predicate;
 
 /**
  * The daily mean difference between a series and each neighbour, over their common hours. Days

@@ -173,7 +173,8 @@ final class DailyModel {
   double medianResidual(int day) {
     if (Double.isNaN(medians[day])) {
       double[] anomalies = anomalies(day);
-      medians[day] = Sample.median(Arrays.copyOf(anomalies, Math.min(anomalies.length, used.length)));
+      medians[day] =
+          Sample.median(Arrays.copyOf(anomalies, Math.min(anomalies.length, used.length)));
     }
     return medians[day];
   }

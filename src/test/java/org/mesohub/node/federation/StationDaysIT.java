@@ -207,13 +207,15 @@ class StationDaysIT {
 
   @Test
   void mergedIdsWithCoordinatesOfOneTimeAreListedAsTheirRowShows() throws Exception {
-    String heading = "network,station,time,latitude,longitude,surface_altitude[m],air_temperature[Cel]";
+    String heading =
+        "network,station,time,latitude,longitude,surface_altitude[m],air_temperature[Cel]";
     for (String network : List.of("first", "second")) {
       List<String> rows =
           List.of(
               network + ",OLD,2024-07-01T00:00Z,50.5,4.5,111,9",
               network + ",NEW,2024-07-01T00:00Z,60.5,5.5,222,9");
-      (network.equals("first") ? rows : rows.reversed()).forEach(row -> all.put("owner", heading, row));
+      (network.equals("first") ? rows : rows.reversed())
+          .forEach(row -> all.put("owner", heading, row));
       all.run("owner", "station rename %s/OLD NEW".formatted(network));
       assertThat(all.run("owner", "stations -f csv --network " + network))
           .contains(network.equals("first") ? "60.5,5.5,222" : "50.5,4.5,111");

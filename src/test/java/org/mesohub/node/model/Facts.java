@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.node.model.oracle.Variable;
 
@@ -19,7 +18,6 @@ final class Facts {
   private final Map<String, Object> values = new TreeMap<>();
   private final Map<String, Double> tolerances = new HashMap<>();
   private final Set<String> optional = new HashSet<>();
-
 
   /** Adds a fact, unless the value is null, empty or NaN. A name may occur only once. */
   void put(String name, @Nullable Object value) {

@@ -11,11 +11,9 @@ import java.util.List;
 import java.util.Objects;
 import org.mesohub.node.model.oracle.Description;
 import org.mesohub.node.model.oracle.Formulas;
-import org.mesohub.node.model.oracle.Place;
 import org.mesohub.node.model.oracle.Row;
 import org.mesohub.node.model.oracle.Span;
 import org.mesohub.node.model.oracle.Station;
-import org.mesohub.node.model.oracle.World;
 
 /** The Mesonet API, {@code /v2}. */
 final class SynopticQuestions {

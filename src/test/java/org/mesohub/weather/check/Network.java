@@ -110,7 +110,7 @@ final class Network implements Observations, CheckSuite.Outcomes {
   List<Finding> check(Predicate<StationKey> stations, TimeRange range) {
     findings.clear();
     unchecked.clear();
-    new CheckSuite(this, sites, flags, new CheckSuite.Budget(groupHoursMax, Long.MAX_VALUE))
+    new CheckSuite(this, sites, flags, new CheckSuite.Budget(groupHoursMax, Long.MAX_VALUE, true))
         .run(stations, Set.copyOf(CheckSuite.variables()), range, this);
     return findings.stream().sorted(Finding.ORDER).toList();
   }

@@ -24,7 +24,7 @@ class ReadPlanTest {
   @Test
   void neighboursOfNeighboursAreReadUpToTheFullRadius() {
     List<CheckedSite> all = IntStream.range(0, 15).mapToObj(ReadPlanTest::site).toList();
-    var budget = new CheckSuite.Budget(ReadPlan.GROUP_HOURS_MAX, 30);
+    var budget = new CheckSuite.Budget(ReadPlan.GROUP_HOURS_MAX, 30, false);
 
     List<ReadPlan> plans = ReadPlan.of(all, List.of(site(3), site(10)), VARIABLES, DAYS, budget);
 
@@ -51,7 +51,7 @@ class ReadPlanTest {
             .toList();
 
     List<ReadPlan> plans =
-        ReadPlan.of(all, all, VARIABLES, hour, new CheckSuite.Budget(10_000, 30));
+        ReadPlan.of(all, all, VARIABLES, hour, new CheckSuite.Budget(10_000, 30, false));
 
     // The budget is 400 kB, and a series takes 1 kB.
     assertThat(plans).allSatisfy(plan -> assertThat(plan.needed()).hasSizeLessThan(400));

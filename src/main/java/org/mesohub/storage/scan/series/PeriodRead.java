@@ -1,8 +1,8 @@
 package org.mesohub.storage.scan.series;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.decode.ScanContext;

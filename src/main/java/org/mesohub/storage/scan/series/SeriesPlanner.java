@@ -73,7 +73,7 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
     boolean hasDay = scope.range().toMicros() - scope.range().fromMicros() >= Day.MICROS;
     return query.selection().bbox() != null
         || (hasDay
-            && (isFewForDays(scope)
+            && (scope.stations().count() < Integer.MAX_VALUE
                 || query.selection().hasFilter()
                 || !query.hint().equals(ScanHint.NONE)));
   }

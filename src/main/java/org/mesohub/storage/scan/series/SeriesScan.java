@@ -21,8 +21,8 @@ import org.mesohub.storage.scan.tile.Tile;
 /**
  * Scans tiles of one period. Rows stream as they are stored if that is the wanted order. Otherwise
  * windows of days are collected and sorted. If too many rows match for that, it takes the {@link
- * StationsInTurn}. If they are too many, or a file is unreadable, the rest of the range is read from
- * chunks.
+ * StationsInTurn}. If they are too many, or a file is unreadable, the rest of the range is read
+ * from chunks.
  */
 final class SeriesScan implements HitCursor {
   /** Each window decodes the blocks that overlap it, so many windows are slower than chunks. */

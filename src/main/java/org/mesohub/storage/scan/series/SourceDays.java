@@ -1,13 +1,16 @@
 package org.mesohub.storage.scan.series;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ColumnVector;
@@ -94,21 +97,29 @@ final class SourceDays {
         }
       }
     }
-    // Every row credits something, so the only candidate of a day is certain.
-    TimeRange known = range.intersect(span(candidates.values()));
-    for (long time = known.fromMicros();
-        time < known.toMicros() && certain.size() < candidates.size();
-        time += Day.MICROS) {
-      TimeRange day = Day.of(time).range();
-      var ofDay = new ArrayList<Source>();
-      candidates.forEach((source, all) -> {
-        if (ofDay.size() < 2 && all.stream().anyMatch(days -> DaySet.overlaps(days, day))) {
-          ofDay.add(source);
-        }
-      });
-      certain.addAll(ofDay.size() == 1 ? ofDay : List.of());
+    if (certain.size() < candidates.size()) {
+      certain.addAll(aloneOnADay(candidates, range.intersect(span(candidates.values()))));
     }
     return certain.size() == candidates.size() ? List.copyOf(candidates.keySet()) : null;
+  }
+
+  /** Every row credits something, so the only candidate of a day is certain. */
+  private static Set<Source> aloneOnADay(Map<Source, List<long[]>> candidates, TimeRange range) {
+    var days = new HashMap<Source, BitSet>();
+    var seen = new BitSet();
+    var shared = new BitSet();
+    candidates.forEach((source, columns) -> {
+      var own = new BitSet();
+      columns.forEach(column -> DaySet.mark(column, range, own));
+      days.put(source, own);
+      var again = (BitSet) own.clone();
+      again.and(seen);
+      shared.or(again);
+      seen.or(own);
+    });
+    seen.andNot(shared);
+    days.values().removeIf(own -> !own.intersects(seen));
+    return days.keySet();
   }
 
   private static TimeRange span(Collection<List<long[]>> daySets) {

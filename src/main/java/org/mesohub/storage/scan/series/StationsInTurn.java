@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.TileSettings;
+import org.mesohub.storage.scan.filter.RowPredicate;
 import org.mesohub.storage.scan.tile.Tile;
 
 /**
@@ -40,14 +41,17 @@ final class StationsInTurn {
     if (read.bytes(tiles) > settings.cacheBytes() / 2) {
       return null;
     }
+    RowPredicate predicate = read.scan().predicate();
     var places = new ArrayList<Place>();
     long stored = 0;
     long decoded = 0;
     for (int tile : tiles) {
-      Tile keys = read.open(tile, List.of()).keys;
+      OpenTile tested = read.open(tile, List.copyOf(predicate.columns()));
+      Tile keys = tested.keys;
       for (int block = 0; block < keys.blocks(); block++) {
         stored += keys.rows(block);
-        if (read.selects(keys, block, read.range())) {
+        if (read.selects(keys, block, read.range())
+            && predicate.valuesMayMatch(new SeriesBlock(tested, block))) {
           var times = new TimeRange(keys.firstMicros(block), keys.lastMicros(block) + 1);
           decoded += (long) keys.rows(block) * TilePeriod.days(times);
           places.add(new Place(keys.station(block), tile, block, times));

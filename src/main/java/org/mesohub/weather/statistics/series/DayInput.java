@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -53,6 +54,9 @@ final class DayInput implements StorableInput {
   /** A bit for each source that reports extremes. */
   final long reporting;
 
+  /** A bit for each source that has values of the element, and is no mere companion. */
+  final long matching;
+
   final ExtremeTimes extremeTimes;
   final BadCells removed;
 
@@ -95,14 +99,15 @@ final class DayInput implements StorableInput {
             .toList();
     this.sourceNames = cells.stream().map(one -> VariableNames.of(one.column())).toList();
     this.sources = cells.stream().map(one -> source(one.column())).toList();
-    this.reporting =
-        IntStream.range(0, sources.size())
-            .filter(source -> sources.get(source).sign() != 0)
-            .mapToLong(source -> 1L << source)
-            .sum();
+    this.reporting = bits(source -> sources.get(source).sign() != 0);
+    this.matching = bits(source -> daily.matches(cells.get(source).column()));
     this.extremeTimes =
         new ExtremeTimes(lone.header, cells.stream().map(QuantityCells::column).toList());
     this.removed = new BadCells(lone.header);
+  }
+
+  private long bits(IntPredicate test) {
+    return IntStream.range(0, sources.size()).filter(test).mapToLong(source -> 1L << source).sum();
   }
 
   /** One for the usual sensor, then one for each stated level and further sensor. */

@@ -57,8 +57,7 @@ final class SummaryDays {
   /** The unit of a table's numbers: that of the first source with a value of the variable. */
   static Optional<String> storedUnit(DayInput input, @Nullable String[] units) {
     return IntStream.range(0, units.length)
-        .filter(source ->
-            units[source] != null && input.daily.matches(input.cells.get(source).column()))
+        .filter(source -> units[source] != null && (input.matching >> source & 1) != 0)
         .mapToObj(source -> Objects.requireNonNull(units[source]))
         .findFirst();
   }
