@@ -12,6 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Isolation;
 import org.mesohub.api.NodeApi;
@@ -36,6 +37,7 @@ import org.mesohub.weather.statistics.StationFacts;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.StatisticsRow;
 import org.mesohub.weather.statistics.precipitation.EarlierReadings;
+import org.mesohub.weather.statistics.precipitation.ExcursionSearch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -160,7 +162,12 @@ public record PinnedReads(
   }
 
   void read(Query query, Consumer<AnswerBatch> rows) {
-    try (Answer answer = engine.apply(state, query)) {
+    read(engine, query, rows);
+  }
+
+  private void read(
+      BiFunction<CatalogueState, Query, Answer> open, Query query, Consumer<AnswerBatch> rows) {
+    try (Answer answer = open.apply(state, query)) {
       drain(answer, rows);
     }
   }
@@ -186,34 +193,37 @@ public record PinnedReads(
       Consumer<ObservationBatch> input,
       BiConsumer<StatisticsRow, List<Column>> results) {
     Query query = request.query();
-    List<AnswerBatch> earlier =
+    ExcursionSearch distant =
         stations.stream().anyMatch(one -> EarlierReadings.appliesTo(one.variables()))
-            ? earlierReadings(query)
-            : List.of();
+            ? distantReadings(query)
+            : null;
+    List<AnswerBatch> earlier = distant == null ? List.of() : distant.before();
+    List<AnswerBatch> later = distant == null ? List.of() : distant.after();
     try (Answer answer = engine.apply(state, query)) {
-      List<Column> columns = EarlierReadings.columns(answer.header().columns(), earlier);
+      List<Column> columns =
+          EarlierReadings.columns(
+              answer.header().columns(), Stream.concat(earlier.stream(), later.stream()).toList());
       var aggregation = new Aggregation(request, columns, stations, new HeapWorkspace());
       earlier.forEach(batch -> aggregation.add(batch.alignedWith(columns).rows()));
       drain(
           answer,
           batch -> input.andThen(aggregation::add).accept(batch.alignedWith(columns).rows()));
+      later.forEach(batch -> aggregation.add(batch.alignedWith(columns).rows()));
       for (var rows = aggregation.next(1_024); !rows.isEmpty(); rows = aggregation.next(1_024)) {
         rows.forEach(row -> results.accept(row, columns));
       }
     }
   }
 
-  private List<AnswerBatch> earlierReadings(Query query) {
+  private ExcursionSearch distantReadings(Query query) {
     var readings = new EarlierReadings(query);
-    readings.probes().forEach(this::run);
-    readings.searches().forEach(this::run);
-    return readings.rows();
-  }
-
-  private void run(EarlierReadings.Step step) {
-    try (Answer answer = latest.apply(state, step.latest())) {
-      drain(answer, step.rows());
+    readings.probes().forEach(step -> read(latest, step.latest(), step.rows()));
+    readings.searches().forEach(step -> read(latest, step.latest(), step.rows()));
+    var search = new ExcursionSearch(readings);
+    for (List<ExcursionSearch.Read> reads; !(reads = search.next()).isEmpty(); ) {
+      reads.forEach(one -> read(one.isLatest() ? latest : engine, one.query(), one.rows()));
     }
+    return search;
   }
 
   /** A view of the runs that were added after a commit. It does not own the pin. */

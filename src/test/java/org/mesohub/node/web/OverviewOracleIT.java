@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -92,6 +93,26 @@ class OverviewOracleIT {
       node.restart();
       http = new HttpProbe(node.port());
       assertThat(measured(overview())).isEqualTo(measured(followed));
+    }
+  }
+
+  /** The gauge stands at 100 mm, and shows 655 mm for longer than the checks look back. */
+  @Test
+  void theEndOfALongFalseReadingIsAGapAndNoFall() {
+    long now = Instant.parse("2021-11-20T12:00:00Z").getEpochSecond();
+    var csv = new StringBuilder("network,station,time,precipitation_gauge_total[mm]\n");
+    for (int age = 210 * 24; age >= 0; age--) {
+      int reading = age > 200 * 24 ? 100 : age > 4 ? 655 : age > 3 ? 100 : 103;
+      csv.append("n,S,%s,%d\n".formatted(Instant.ofEpochSecond(now - 3_600L * age), reading));
+    }
+    try (var started = new NodeFixture(NodeFixture.config(folder), () -> now * 1_000_000)) {
+      http = new HttpProbe(started.port());
+      started.put(csv.toString().getBytes(UTF_8));
+
+      assertThat(http.get("/stats.csv?var=precipitation&stat=sum&from=2021-11-19").text())
+          .contains("2021-11-20,precipitation,mm,3.0,0.3333,precipitation_gauge_total,");
+      assertThat(http.get("/overview.csv").text()).contains("n,S,,ok,", ",3,UTC,");
+      assertThat(http.get("/check.csv?from=2021-11-19").expect(200).text().lines()).hasSize(1);
     }
   }
 
