@@ -38,6 +38,7 @@ const ALL_TIME = { from: undefined, to: undefined };
 
 const FEDERATED = { untimed: "concerns other clusters; see bench/federation.sh" };
 const RECENT = { untimed: "counts back from now, and the data is older" };
+const NO_ATTRIBUTE = { untimed: "the data sets have no such attribute" };
 const LOCAL = minor(["local"]);
 const TRUE = minor(["true"]);
 const AS_OF = timed((s) => [s.data.commit]);
@@ -80,6 +81,7 @@ const COMMON = {
   "as-of": AS_OF,
   network: NETWORK,
   bbox: BBOX,
+  group: NO_ATTRIBUTE,
   units: minor(["english"]),
   format: minor(["json", "parquet", "ndjson"]),
   cadence: minor(["1h"]),
@@ -175,7 +177,7 @@ const OPTIONS = {
   v2: {
     ...byKinds("start end stid vars attime within pmode interval period statistic type startclim endclim"),
     ...each(RECENT, "recent minmax minmaxtype minmaxtimezone"),
-    ...each({ untimed: "the data sets have no such attribute" }, "state country"),
+    ...each(NO_ATTRIBUTE, "state country county"),
     radius: { ...timed(({ data }) => [[`${data.centre?.toReversed()},100`, circle(data)]]), needs: "positions" },
     limit: minor(["10"], "/v2 stations"),
     status: minor(["active"], "/v2 stations"),
