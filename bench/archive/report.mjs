@@ -127,11 +127,11 @@ writeFileSync(join(work, "results", "questions.tsv"), outcomes.map(({ row, query
 
 printHeading("measure", "value", "target", "met");
 for (const [name, some] of Object.entries({ listed, random: generated, compared, all: outcomes })) {
-  printFigure(`${name} questions: first ÷ DuckDB, geometric mean`, geometricMean(ratios(some, "first")), 1.5);
-  printFigure(`${name} questions: warm ÷ the faster peer, geometric mean`, geometricMean(ratios(some, "warm")), 0.7);
+  printFigure(`${name} questions: first ÷ DuckDB, geometric mean`, geometricMean(ratios(some, "first")), 1.2);
+  printFigure(`${name} questions: warm ÷ the faster peer, geometric mean`, geometricMean(ratios(some, "warm")), 0.5);
 }
 const warmRatios = ratios(outcomes, "warm");
-printFigure(`highest warm ratio; ${warmRatios.filter((value) => value > 3).length} of ${warmRatios.length} are above 3`, Math.max(...warmRatios), 3);
+printFigure(`highest warm ratio; ${warmRatios.filter((value) => value > 3).length} of ${warmRatios.length} are above 3`, Math.max(...warmRatios), 2);
 const daily = ratios(outcomes.filter(({ query }) => query.dailyOfAll), "warm");
 printFigure(`the ${daily.length} questions by day or longer, of all stations: warm ratio, geometric mean`, geometricMean(daily), 0.2);
 printFigure("the highest of those", Math.max(...daily));
@@ -151,7 +151,7 @@ printFigure("`mesohub latest -s X`, whole process, s", figure("results", "latest
 printFigure("preparation between the first and the warm runs, s", figure("results", "settle.ms") / 1000);
 printFigure("start-up, s", figure("results", "start.ms") / 1000);
 
-const loadTarget = (1.3 * figure("duckdb", "load.ms")) / 1000;
+const loadTarget = figure("duckdb", "load.ms") / 1000;
 printFigure("load from CSV, s", figure("mesohub", "load.ms") / 1000, loadTarget);
 printFigure("then until tiles and station directory are prepared, s", figure("mesohub", "prepared.ms") / 1000);
 printFigure("load from the files, s", figure("files.ms") / 1000, data === "inmet" ? loadTarget : data === "decade" ? 20 : NaN);
