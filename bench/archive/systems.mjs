@@ -61,8 +61,8 @@ export const SYSTEMS = {
             response.on("data", (part) => parts.push(part)).on("error", reject);
             response.on("end", () => {
               const start = parts[0]?.toString("utf8", 0, 300) ?? "";
-              // Where SQL has no rows, ERDDAP answers 404, EDR 204 and the Mesonet API code 2. Its errors have status 200.
-              if (response.statusCode === 204 || (response.statusCode === 404 && start.includes("no matching results"))) resolve(() => "");
+              // Where SQL has no rows, ERDDAP and workbooks answer 404, EDR 204 and the Mesonet API code 2. Its errors have status 200.
+              if (response.statusCode === 204 || (response.statusCode === 404 && /no matching results|no temperature or rain/.test(start))) resolve(() => "");
               else if (response.statusCode === 200 && !/"RESPONSE_CODE":(?![12],)/.test(start)) resolve(() => Buffer.concat(parts));
               else reject(new Error(`HTTP ${response.statusCode}: ${start.replace(/\s+/g, " ")}`));
             });
