@@ -5,6 +5,7 @@ import static org.mesohub.node.NodeFixture.eventually;
 
 import java.io.IOException;
 import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.zip.GZIPInputStream;
 import org.assertj.core.api.ListAssert;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -181,12 +183,22 @@ class StationDaysIT {
             assertThat(wetDay("reader", RAIN + "hill@owner/LATER&scope=local", "sum"))
                 .containsExactly(FIRST + " America/Chicago"));
     all.node("owner").close();
+    eventually("the stored zones", () -> assertThat(storedOfOwner()).contains("America/Chicago"));
     all.node("reader").close();
     all.start("reader");
     assertThat(wetDay("reader", RAIN + "hill@owner/LOCAL&scope=local", "sum"))
         .containsExactly(FIRST + " America/Denver");
     assertThat(wetDay("reader", RAIN + "hill@owner/PLAIN&scope=local", "sum"))
         .containsExactly(FIRST + " America/Chicago");
+  }
+
+  private String storedOfOwner() {
+    Path file = folder.resolve("reader/peers/owner.holdings.gz");
+    try (var in = new GZIPInputStream(Files.newInputStream(file))) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
   }
 
   @Test
