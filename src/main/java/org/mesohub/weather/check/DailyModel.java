@@ -31,7 +31,9 @@ final class DailyModel {
   /** By the bit set of the predictors that a day has. */
   private final Map<Integer, double[]> weights = new HashMap<>();
 
-  /** By day, the {@link #medianResidual}; NaN until it is known. */
+  private final int firstDay;
+
+  /** The {@link #medianResidual} of each fitted day, which a search asks for many times. */
   private final double[] medians;
 
   /** Fits the days {@code from} to {@code to - 1}. */
@@ -63,8 +65,12 @@ final class DailyModel {
       usual[i] = Sample.median(own);
     }
     covariance = covariance(from, to);
-    medians = new double[differences.days];
-    Arrays.fill(medians, Double.NaN);
+    firstDay = from;
+    medians = IntStream.range(from, to).mapToDouble(this::medianAnomaly).toArray();
+  }
+
+  boolean isFittedTo(int from, int to) {
+    return firstDay == from && medians.length == to - from;
   }
 
   private double[][] covariance(int from, int to) {
@@ -171,12 +177,13 @@ final class DailyModel {
 
   /** As {@link #residual}, by the median of the neighbours: a few faulty ones cannot move it. */
   double medianResidual(int day) {
-    if (Double.isNaN(medians[day])) {
-      double[] anomalies = anomalies(day);
-      medians[day] =
-          Sample.median(Arrays.copyOf(anomalies, Math.min(anomalies.length, used.length)));
-    }
-    return medians[day];
+    int index = day - firstDay;
+    return index >= 0 && index < medians.length ? medians[index] : medianAnomaly(day);
+  }
+
+  private double medianAnomaly(int day) {
+    double[] anomalies = anomalies(day);
+    return Sample.median(Arrays.copyOf(anomalies, Math.min(anomalies.length, used.length)));
   }
 
   List<StationKey> neighbours() {

@@ -30,8 +30,8 @@ final class HourlyModel {
       own[i] = excluded.contains((from + i) * CheckedSeries.HOUR) ? Float.NaN : series.at(from + i);
       present += Float.isNaN(own[i]) ? 0 : 1;
     }
-    // Neighbours that report less often are used only if there are few others.
     var theirs = new float[own.length];
+    // Neighbours that report less often are used only if there are few others.
     for (int needed : new int[] {present / 2, 0}) {
       for (CheckedSeries other : series.neighbours) {
         if (neighbours.size() < (needed > 0 ? NEIGHBOURS_MAX : 5) && !neighbours.contains(other)) {

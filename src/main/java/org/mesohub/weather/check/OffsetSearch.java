@@ -77,15 +77,15 @@ final class OffsetSearch {
   /** Offsets that are too far apart to lie in one another's baselines. */
   static List<Shift> find(DailyDifferences differences, double[] level) {
     var all = new ArrayList<Candidate>();
-    var models = new HashMap<List<Integer>, DailyModel>();
+    DailyModel model = null;
     for (int from = 0; from < differences.days; from += BASELINE_DAYS) {
       int to = Math.min(differences.days, from + BASELINE_DAYS);
       if (Sample.of(level, from, to).count() > 0) {
         int first = Math.max(0, from - BASELINE_DAYS);
         int end = Math.min(differences.days, to + 7 + BASELINE_DAYS);
-        DailyModel model =
-            models.computeIfAbsent(
-                List.of(first, end), days -> new DailyModel(differences, first, end));
+        if (model == null || !model.isFittedTo(first, end)) {
+          model = new DailyModel(differences, first, end);
+        }
         new OffsetSearch(differences, level, model, from, false).scan(from, to, all);
         // The regression misses an offset that the station shares with a close neighbour.
         new OffsetSearch(differences, level, model, from, true).scan(from, to, all);
