@@ -15,7 +15,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.routing.Choice;
@@ -196,20 +195,23 @@ public record RoutePlanner(
    */
   public Set<PeerTracker> mayDescribe(Selection selection, List<PeerTracker> peers) {
     SortedSet<String> named = Forwarder.networks(selection);
-    var withRows = new HashSet<String>();
-    peers.forEach(peer -> peer.view().digests().forEach(one -> withRows.addAll(one.networks())));
-    Predicate<String> isEmpty =
-        network ->
-            !withRows.contains(network)
-                && commits.now().days().values().stream()
-                    .noneMatch(day -> day.networks().contains(network));
-    boolean namesEmpty = named != null && named.stream().anyMatch(isEmpty);
+    var empty = new HashSet<String>();
+    if (named == null) {
+      peers.forEach(peer -> peer.announced().forEach(one -> empty.add(one.network())));
+    } else {
+      empty.addAll(named);
+    }
+    peers.forEach(peer -> peer.view().digests().forEach(one -> empty.removeAll(one.networks())));
+    for (var days = commits.now().days().values().iterator();
+        !empty.isEmpty() && days.hasNext(); ) {
+      empty.removeAll(days.next().networks());
+    }
     return peers.stream()
         .filter(peer -> !peer.isDown() && peer.mayContribute(selection))
         .filter(peer ->
             named != null
-                ? namesEmpty
-                : peer.announced().stream().map(AnnouncedNetwork::network).anyMatch(isEmpty)
+                ? !empty.isEmpty()
+                : peer.announced().stream().anyMatch(one -> empty.contains(one.network()))
                     || peer.view().digests().stream().anyMatch(one -> one.networks().isEmpty()))
         .collect(Collectors.toSet());
   }

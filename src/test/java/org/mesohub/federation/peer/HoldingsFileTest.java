@@ -15,12 +15,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.Listed;
+import org.mesohub.api.ListedSettings;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.routing.DayFilter;
 import org.mesohub.api.routing.Digest;
 import org.mesohub.api.routing.Grant;
 import org.mesohub.api.routing.PeerView;
 import org.mesohub.federation.FederationSettings;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.station.ImpliedZones;
 import org.mesohub.observation.station.NetworkDescription;
 
 class HoldingsFileTest {
@@ -100,6 +104,24 @@ class HoldingsFileTest {
                 List.of(),
                 null,
                 null));
+  }
+
+  @Test
+  void the_zones_and_held_columns_of_stations_are_stored() throws IOException {
+    var roof = new StationKey("8", "ROOF");
+    var settings =
+        new ListedSettings(
+            Map.of(roof, new ImpliedZones("America/Denver", "")),
+            Map.of(roof, Set.of(Column.decimal("air_temperature", 0, "Cel"))));
+    PeerTracker lab = restored(FORMAT_1, Set.of("8"));
+    assertThat(lab.listedSettings()).isEqualTo(ListedSettings.NONE);
+    Path file = folder.resolve("written");
+
+    new HoldingsFile(1, Set.of("8"), Set.of(), lab.remembered(), lab.announced(), settings)
+        .write(file);
+    HoldingsFile.restore(file, lab);
+
+    assertThat(lab.listedSettings()).isEqualTo(settings);
   }
 
   @Test

@@ -73,9 +73,13 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
     boolean hasDay = scope.range().toMicros() - scope.range().fromMicros() >= Day.MICROS;
     return query.selection().bbox() != null
         || (hasDay
-            && (scope.stations().count() < Integer.MAX_VALUE
+            && (namesStations(scope)
                 || query.selection().hasFilter()
                 || !query.hint().equals(ScanHint.NONE)));
+  }
+
+  private static boolean namesStations(KeyScope scope) {
+    return scope.stations().count() < Integer.MAX_VALUE;
   }
 
   private static boolean isFew(KeyScope scope) {
