@@ -1,5 +1,7 @@
 package org.mesohub.storage.segment;
 
+import org.mesohub.observation.station.Change;
+
 import org.mesohub.observation.Meanings;
 
 /**
@@ -62,6 +64,11 @@ public record Origin(
   public int hashCode() {
     // An odd multiple where the commits are equal; large, as sources often differ in a last digit.
     return Long.hashCode(0x9E3779B8L * commit + originCommit) + source.hashCode();
+  }
+
+  /** Whether its cells are the missing ones for which estimates stand in. */
+  public boolean isOfEstimates() {
+    return source.equals(Change.Estimate.SOURCE);
   }
 
   /** Whether rows of both are of the same cluster, under the same licence. */

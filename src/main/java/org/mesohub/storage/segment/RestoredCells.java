@@ -1,5 +1,8 @@
 package org.mesohub.storage.segment;
 
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.CellState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -31,6 +34,9 @@ final class RestoredCells {
 
   /** Per column, the written rows that have a cell. */
   private final BitSet[] cells;
+
+  /** The written rows whose cells are missing, whatever their versions had. */
+  private final BitSet missing = new BitSet();
 
   private final IntStream.Builder rows = IntStream.builder();
   private final IntStream.Builder origin = IntStream.builder();
@@ -90,6 +96,45 @@ final class RestoredCells {
   }
 
   /**
+   * Adds a missing cell for each needed one that the key of the last {@link #add} would lose. The
+   * date of a daily table stays with it.
+   *
+   * @return whether there was one
+   */
+  boolean addMissing(int key, RevertDiff.NeededCells needed) {
+    ObservationBatch from = batch.rows();
+    int before = count;
+    for (int column = 0; column < cells.length; column++) {
+      if (isLost(column, key)
+          && needed.has(from, shown.winner(column, key), from.columns().get(column).column())) {
+        missing.set(count);
+        writeForEstimate(column, key);
+      }
+    }
+    if (count == before) {
+      return false;
+    }
+    from.indexOf(Day.TABLE_DATE).stream()
+        .filter(dates -> isLost(dates, key))
+        .forEach(dates -> writeForEstimate(dates, key));
+    return true;
+  }
+
+  /** Whether readers have a cell that the wanted view lacks, in any unit. */
+  private boolean isLost(int column, int key) {
+    return shown.winner(column, key) != VersionView.NONE
+        && wanted.winner(column, key) == VersionView.NONE
+        && Arrays.stream(superseding[column])
+            .allMatch(other -> wanted.winner(other, key) == VersionView.NONE);
+  }
+
+  private void writeForEstimate(int column, int key) {
+    var columns = new BitSet();
+    columns.set(column);
+    write(shown.winner(column, key), columns, Origin.local(Change.Estimate.SOURCE, ""));
+  }
+
+  /**
    * Whether a restored value would hide a column, such as its flags, unless that is written too.
    */
   private boolean isSuperseded(int column, int key, boolean byLocal) {
@@ -120,6 +165,12 @@ final class RestoredCells {
     return batch.originAt(version).cluster().isEmpty();
   }
 
+  private ColumnVector withMissing(ColumnVector numbers, BitSet written) {
+    ColumnVector copy = numbers.copyNumbers(count);
+    missing.stream().filter(written::get).forEach(row -> copy.states()[row] = CellState.MISSING);
+    return copy;
+  }
+
   /** Null if nothing is written. */
   @Nullable VersionBatch build() {
     int[] picks = rows.build().toArray();
@@ -132,8 +183,11 @@ final class RestoredCells {
       BitSet written = cells[column];
       if (!written.isEmpty()) {
         int[] ofColumn =
-            IntStream.range(0, count).map(row -> written.get(row) ? picks[row] : -1).toArray();
-        columns.add(Batches.gather(from.columns().get(column), ofColumn));
+            IntStream.range(0, count)
+                .map(row -> written.get(row) && !missing.get(row) ? picks[row] : -1)
+                .toArray();
+        ColumnVector gathered = Batches.gather(from.columns().get(column), ofColumn);
+        columns.add(written.intersects(missing) ? withMissing(gathered, written) : gathered);
       }
     }
     return new VersionBatch(

@@ -18,7 +18,7 @@ import org.mesohub.storage.segment.vector.KeyGroups;
  * Computes what a revert must hide and write. A list of tombstones defines a view of the stored
  * versions. The <i>logical</i> view has the puts and deletions that are not reverted, and none of
  * the versions that reverts wrote. The <i>physical</i> view is what readers see. Both must fold to
- * the same rows. Batches have complete keys, all columns and resolved origins. For one thread.
+ * the same rows, but for the missing cells that reverts have left to estimates. Batches have complete keys, all columns and resolved origins. For one thread.
  */
 public final class RevertDiff {
   /**
@@ -66,6 +66,12 @@ public final class RevertDiff {
     void accept(ObservationBatch rows, int row, Column column);
   }
 
+  /** Tells the cells that a rule needs, if only as missing. */
+  public interface NeededCells {
+    boolean has(ObservationBatch rows, int row, Column column);
+  }
+
+  private final NeededCells needed;
   private final List<Tombstone> physical;
   private final List<Tombstone> before;
   private final List<Tombstone> after;
@@ -85,7 +91,9 @@ public final class RevertDiff {
       List<Tombstone> after,
       VersionRank rank,
       Function<RowKey, List<RepeatedCells.Repeat>> repeats,
-      RenamedRows.@Nullable Source renamed) {
+      RenamedRows.@Nullable Source renamed,
+      NeededCells needed) {
+    this.needed = needed;
     this.repeats = repeats;
     this.renamed = renamed;
     this.physical = physical;
@@ -157,6 +165,9 @@ public final class RevertDiff {
     views.after.stream().forEach(row -> networks.add(batch.rows().stationAt(row).network()));
     BitSet touched = hidden(batch, added);
     touched.and(views.physical);
+    views.physical.stream()
+        .filter(row -> !touched.get(row) && batch.originAt(row).isOfEstimates())
+        .forEach(row -> networks.add(batch.rows().stationAt(row).network()));
     boolean hides = !touched.isEmpty();
     RenamedRows shared = shared(stored);
     touched.or(affected(views, shared));
@@ -200,9 +211,15 @@ public final class RevertDiff {
         kept.accept(sources);
       }
       Counts own = count(was, wanted, key, same);
-      addedKeys += own.restored - own.removed;
       counts = shared.isCounted(some.rows(), keys.start(key)) ? counts.plus(own) : counts;
-      restored.add(key, shared.shown(some.rows(), keys.start(key)));
+      Set<Column> won = shared.shown(some.rows(), keys.start(key));
+      restored.add(key, won);
+      // A missing cell under one id would hide the value under another.
+      boolean isNeeded = won == null && restored.addMissing(key, needed);
+      if (isNeeded) {
+        networks.add(some.rows().stationAt(keys.start(key)).network());
+      }
+      addedKeys += (wanted.has(key) || isNeeded ? 1 : 0) - (was.has(key) || shown.has(key) ? 1 : 0);
     }
     return new Result(restored.build(), hides, counts, networks, addedKeys);
   }

@@ -127,6 +127,38 @@ class EstimatesIT {
   }
 
   @Test
+  void an_estimate_outlasts_the_revert_of_its_value_and_the_value_comes_back_with_its_put() {
+    String table = "put - --network=undone --station=A --source=%s";
+    cli.ok(table.formatted("first"), "time," + AIR + "\n2024-06-01T11:00Z,9\n");
+    cli.ok(
+        table.formatted("wrong"),
+        "time," + AIR + ",relative_humidity[%]\n2024-06-02T12:00Z,10,50\n2024-06-02T13:00Z,11,51\n");
+    estimate("undone/A", "temp", "2024-06-02T12:00Z", "20Cel");
+    String second = "get -f csv -s undone/A --from=2024-06-02";
+    String before = cli.ok(second + " --raw");
+
+    String reverted = cli.ok("revert --source=wrong --yes");
+    assertThat(cli.ok(second).lines().skip(1))
+        .containsExactly("undone,A,2024-06-02T12:00:00Z,20,air_temperature[Cel]:estimated");
+    assertThat(cli.ok(second + " --raw").lines().skip(1))
+        .containsExactly("undone,A,2024-06-02T12:00:00Z,");
+
+    cli.ok("revert --yes --commit=" + reverted.replaceFirst("(?s).*commit (\\d+).*", "$1"));
+    assertThat(cli.ok(second + " --raw")).isEqualTo(before);
+    assertThat(cli.ok("get --count -s undone/A").strip()).isEqualTo("3");
+  }
+
+  @Test
+  void the_estimate_of_a_date_outlasts_the_revert_of_its_table() {
+    cli.ok(
+        "put - --network=dated --station=A --source=dates --zone=America/Denver",
+        "date,air_temperature_maximum[Cel]\n2024-06-01,21\n2024-06-02,22\n2024-06-03,23\n");
+    estimate("dated/A", "tmax", "2024-06-02", "25Cel");
+    cli.ok("revert --source=dates --yes");
+    assertThat(days("dated/A", "air_temperature.max", "max")).containsExactly("NaN", "25.0E", "NaN");
+  }
+
+  @Test
   void the_cell_of_an_estimate_never_replaces_a_value() {
     put("RACE", AIR, hour -> 10);
     cli.ok(

@@ -69,8 +69,9 @@ final class RowOperations {
     if (!oracle.writes().inForce().contains(reverted) || oracle.writes().isPurged(reverted)) {
       return null;
     }
-    oracle.revert(step.number(), reverted);
-    return clusters -> clusters.revert(step, reverted);
+    return oracle.revert(step.number(), reverted)
+        ? clusters -> clusters.revert(step, reverted)
+        : null;
   }
 
   /**

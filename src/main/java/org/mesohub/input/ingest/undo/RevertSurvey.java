@@ -85,7 +85,8 @@ final class RevertSurvey {
             (target.isEmpty() ? earlier : earlier.plus(reversal.build())).logicalView(all),
             stored.rank(),
             later::of,
-            stored.renamed());
+            stored.renamed(),
+            new EstimatedCells(state.edits().rules()));
     List<Long> commits = target.versions().commits();
     this.deletions = all.stream().filter(t -> target.versions().has(t.commit(), "")).toList();
     this.alreadyHidden =

@@ -7,7 +7,6 @@ import java.util.List;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.observation.station.Change;
 import org.mesohub.storage.segment.Batches;
 import org.mesohub.storage.segment.PutChanges;
 import org.mesohub.storage.segment.PutCounts;
@@ -105,7 +104,7 @@ public final class DiffState {
 
   /** A value may arrive after an estimate has found its cell absent, and must then stay. */
   private boolean onlyFills(int row) {
-    return incoming.originAt(row).source().equals(Change.Estimate.SOURCE);
+    return incoming.originAt(row).isOfEstimates();
   }
 
   /**

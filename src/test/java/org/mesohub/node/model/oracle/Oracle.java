@@ -1,5 +1,7 @@
 package org.mesohub.node.model.oracle;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -58,8 +60,28 @@ public final class Oracle {
         .toList();
   }
 
-  public void revert(int step, int reverted) {
+  /**
+   * Returns false, and records nothing, if an estimate would lose its value. A missing cell would
+   * stay in its place, and this oracle has none.
+   */
+  public boolean revert(int step, int reverted) {
+    Set<Writes.Cell> estimated = estimatedCells();
     writes.revert(step, reverted);
+    boolean keepsThem = estimatedCells().containsAll(estimated);
+    if (!keepsThem) {
+      writes.forget(step);
+    }
+    return keepsThem;
+  }
+
+  private Set<Writes.Cell> estimatedCells() {
+    Register register = register();
+    return writes.stored().keySet().stream()
+        .filter(cell ->
+            register.rules(cell.key()).stream()
+                .anyMatch(rule ->
+                    rule.kind() == Rule.Kind.ESTIMATE && rule.variables().contains(cell.variable())))
+        .collect(Collectors.toSet());
   }
 
   /** Withdraws an edit. Returns false, and changes nothing, if later edits depend on it. */

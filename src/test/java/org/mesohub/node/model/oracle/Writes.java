@@ -87,6 +87,10 @@ public final class Writes {
     byStep.put(step, new Revert(reverted));
   }
 
+  void forget(int step) {
+    byStep.remove(step);
+  }
+
   /** The steps that are not reverted, in order. */
   public List<Integer> inForce() {
     var steps = new TreeSet<>(byStep.keySet());

@@ -1,0 +1,30 @@
+package org.mesohub.input.ingest.undo;
+
+import java.util.List;
+import java.util.Set;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.rules.Rules;
+import org.mesohub.observation.rules.Target;
+import org.mesohub.observation.station.Change;
+import org.mesohub.storage.segment.RevertDiff;
+
+/** The cells for which the estimates among some rules stand in. */
+record EstimatedCells(Rules rules) implements RevertDiff.NeededCells {
+  @Override
+  public boolean has(ObservationBatch rows, int row, Column column) {
+    if (!rules.hasEstimates()) {
+      return false;
+    }
+    StationKey station = rows.stationAt(row);
+    var selector = new StationSelector(station.network(), station.station());
+    return rules
+        .select(Change.Estimate.rowAt(rows.timeMicros()[row]), List.of(selector), Set.of())
+        .edits()
+        .stream()
+        .anyMatch(edit ->
+            edit.change() instanceof Change.Estimate estimate && Target.of(estimate).covers(column));
+  }
+}
