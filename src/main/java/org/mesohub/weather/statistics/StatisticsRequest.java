@@ -37,7 +37,7 @@ public final class StatisticsRequest {
   public static final long DAY_MARGIN = 50 * Micros.HOUR;
 
   /** Increase it whenever a release computes other statistics from the same rows. */
-  public static final int REVISION = 17;
+  public static final int REVISION = 18;
 
   private static final int SECTORS = 16;
   private static final long PERIODS_MAX = 200_000_000;

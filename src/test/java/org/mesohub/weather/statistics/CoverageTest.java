@@ -1,5 +1,6 @@
 package org.mesohub.weather.statistics;
 
+import java.time.LocalDate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -145,6 +146,31 @@ class CoverageTest {
     dryReports("10999", hour -> hour % 12 == 0);
     data.add(RAIN + "/21600s", "4T00:00=8");
     assertThat(data.lines(TOTALS)).containsExactly("2020-03-03 [8.0] 0.5", "2020-03-04 [0.0] 0.5");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 6, 12, 24})
+  void theCoverageOfDrySynopsIsThatOfEachDayAlone(int step) {
+    for (int seed = 0; seed < 30; seed++) {
+      var random = new Random(seed);
+      data.rows.clear();
+      for (int hour = 0; hour < 28 * 24; hour += step) {
+        long time = START + hour * Micros.HOUR;
+        if (random.nextInt(150) < step) {
+          int period = List.of(1, 6, 12, 24).get(random.nextInt(4));
+          data.add(Observations.STATION, time, RAIN + "/" + period * 3_600 + "s", "2");
+        } else if (random.nextInt(5) > 0) {
+          data.add(Observations.STATION, time, "raw_report[]!text", "AAXX 01001 10999 32970 4////");
+        }
+      }
+      String totals = "var=precipitation&stat=sum&from=%s&to=%s";
+      var first = LocalDate.of(2020, 3, 1);
+      assertThat(
+              first.datesUntil(first.plusDays(28))
+                  .flatMap(day -> data.lines(totals.formatted(day, day.plusDays(1))).stream()))
+          .as("seed %d", seed)
+          .containsExactlyElementsOf(data.lines(totals.formatted(first, first.plusDays(28))));
+    }
   }
 
   @Test

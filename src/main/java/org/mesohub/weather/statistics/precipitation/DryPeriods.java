@@ -20,7 +20,7 @@ final class DryPeriods implements Supplier<@Nullable Amount> {
   private final Supplier<@Nullable Amount> amounts;
   private final Supplier<@Nullable Amount> dryReports;
   private final List<Column> kinds;
-  private final int hoursMax;
+  private final NearbyAmounts nearby;
 
   /** By hour of the day in UTC, the time of the latest report. */
   private final long[] reported = new long[HOURS];
@@ -30,17 +30,17 @@ final class DryPeriods implements Supplier<@Nullable Amount> {
   private long lastEnd = Long.MIN_VALUE;
 
   /**
-   * @param hoursMax the longest period of the station's amounts
+   * @param nearby a dry report covers no longer a period than these
    */
   DryPeriods(
       Supplier<@Nullable Amount> amounts,
       Supplier<@Nullable Amount> dryReports,
       List<Column> kinds,
-      int hoursMax) {
+      NearbyAmounts nearby) {
     this.amounts = amounts;
     this.dryReports = dryReports;
     this.kinds = kinds;
-    this.hoursMax = hoursMax;
+    this.nearby = nearby;
     this.next = amounts.get();
     this.dry = dryReports.get();
     Arrays.fill(reported, Long.MIN_VALUE);
@@ -59,6 +59,7 @@ final class DryPeriods implements Supplier<@Nullable Amount> {
         return new Amount(start, end, 0, report.kind(), new TimeRange(start, end));
       }
     }
+    nearby.skipTo(dry == null ? Long.MAX_VALUE : dry.end());
     Amount taken = next;
     if (taken != null) {
       lastEnd = taken.end();
@@ -79,7 +80,8 @@ final class DryPeriods implements Supplier<@Nullable Amount> {
         && reported[Math.floorMod(hour - back, HOURS)] < report.end() - Reports.WINDOW) {
       back++;
     }
-    return Math.min(hoursMax, Math.max(DryReports.synopticHours(hour), back > HOURS ? 0 : back));
+    int regular = Math.max(DryReports.synopticHours(hour), back > HOURS ? 0 : back);
+    return Math.min(nearby.longestHours(report.end()), regular);
   }
 
   private static int hourOf(long time) {

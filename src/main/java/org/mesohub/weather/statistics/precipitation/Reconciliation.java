@@ -1,5 +1,6 @@
 package org.mesohub.weather.statistics.precipitation;
 
+import java.util.IdentityHashMap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,7 +56,16 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
       int lengthClass,
       boolean rolls,
       int kind,
-      GaugeRules rules) {}
+      GaugeRules rules) {
+    /** The usual interval of its class, up to a day. */
+    int hours() {
+      return CLASS_HOURS[lengthClass];
+    }
+
+    Layer from(Supplier<@Nullable Amount> same) {
+      return new Layer(same, lengthClass, rolls, kind, rules);
+    }
+  }
 
   private final List<Column> kinds;
   private final Periods periods;
@@ -109,16 +119,18 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
     boolean hasCounter = layers.stream().anyMatch(one -> Reports.isCounter(kinds.get(one.kind)));
     ordered.sort(
         Comparator.comparingInt(Layer::lengthClass).thenComparing(one -> hasCounter && one.rolls));
-    int hoursMax = ordered.stream().mapToInt(one -> CLASS_HOURS[one.lengthClass]).max().orElse(24);
+    var nearby = new IdentityHashMap<Layer, NearbyAmounts>();
+    for (Layer layer : dry) {
+      ordered.replaceAll(nearby.computeIfAbsent(layer, added -> new NearbyAmounts())::watch);
+    }
     // Dry reports precede daily totals, so that the rounding of shorter amounts is not spread over
     // them.
-    int shorter = (int) ordered.stream().filter(one -> CLASS_HOURS[one.lengthClass] < 24).count();
-    ordered.addAll(shorter == 0 ? ordered.size() : shorter, dry);
+    ordered.addAll((int) ordered.stream().filter(one -> one.hours() < 24).count(), dry);
     Supplier<@Nullable Amount> merged = null;
     for (Layer layer : ordered) {
-      if (dry.contains(layer)) {
-        merged =
-            new DryPeriods(merged == null ? () -> null : merged, layer.amounts, kinds, hoursMax);
+      NearbyAmounts near = nearby.get(layer);
+      if (near != null) {
+        merged = new DryPeriods(merged == null ? () -> null : merged, layer.amounts, kinds, near);
       } else {
         merged =
             merged == null && bad.isEmpty()
