@@ -15,14 +15,14 @@ public final class IdempotencyOptions {
   @Option(
       names = "--client",
       paramLabel = "NAME",
-      description = "Client name in the idempotency tokens (default: random for each invocation).")
+      description = "Client name in the idempotency keys (default: random for each invocation).")
   @Nullable String client;
 
   @Option(
       names = "--sequence",
       paramLabel = "N",
       description =
-          "Sequence number of the first token; incremented for each further file (default: the"
+          "Sequence number of the first key; incremented for each further file (default: the"
               + " time in microseconds).")
   @Nullable Long sequence;
 

@@ -125,8 +125,8 @@ final class PutOptionsGroup {
   @Option(
       names = "--replace",
       description =
-          "With put: also remove what earlier puts of this file stored and it now lacks."
-              + " Needs the delete right; try it with --dry-run.")
+          "Also remove what earlier puts of this file stored and it now lacks."
+              + " Needs the delete right; try it with put --dry-run.")
   boolean replace;
 
   @Option(
