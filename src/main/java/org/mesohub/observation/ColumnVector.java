@@ -29,6 +29,22 @@ public sealed interface ColumnVector
         : ((Floats) this).values()[row];
   }
 
+  /** The same cells, with the missing ones absent. */
+  default ColumnVector withoutMissing() {
+    byte[] kept = states();
+    for (int row = 0; row < size(); row++) {
+      if (kept[row] == CellState.MISSING) {
+        kept = kept == states() ? Arrays.copyOf(kept, size()) : kept;
+        kept[row] = CellState.ABSENT;
+      }
+    }
+    return switch (this) {
+      case Decimals cells -> new Decimals(column(), size(), kept, cells.unscaled());
+      case Floats cells -> new Floats(column(), size(), kept, cells.values());
+      case Texts cells -> new Texts(column(), size(), kept, cells.codes(), cells.dictionary());
+    };
+  }
+
   /** Copies the first rows of a numeric column into arrays that the caller may change. */
   default ColumnVector copyNumbers(int rows) {
     byte[] copied = Arrays.copyOf(states(), rows);

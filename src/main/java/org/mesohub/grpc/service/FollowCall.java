@@ -1,5 +1,6 @@
 package org.mesohub.grpc.service;
 
+import org.mesohub.storage.scan.Quality;
 import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.Future;
@@ -32,13 +33,15 @@ import org.mesohub.storage.scan.Query;
 final class FollowCall {
 
   private final Call call;
+  private final Quality quality;
   private final NewRounds feed;
   private @Nullable Round round;
 
   /** The values that were left out of the new rows of the current round. */
   private final AtomicLong removed = new AtomicLong();
 
-  private FollowCall(Call call, NewRounds feed) {
+  private FollowCall(Call call, NewRounds feed, Quality quality) {
+    this.quality = quality;
     this.call = call;
     this.feed = feed;
   }
@@ -76,7 +79,7 @@ final class FollowCall {
               .formatted(followers.taken(), WebGuard.LISTENERS_MAX));
     }
     call.cleanup(() -> followers.give(caller, 1));
-    var follow = new FollowCall(call, reader.follow(call.vertx(), query, afterCommit));
+    var follow = new FollowCall(call, reader.follow(call.vertx(), query, afterCommit), query.quality());
     call.cleanup(follow::close);
     Outbound.pumpLater(call, follow::next);
     return follow;
@@ -153,6 +156,6 @@ final class FollowCall {
       return List.of();
     }
     removed.addAndGet(newRows.removedValues());
-    return List.of(Buffer.buffer(BatchCodec.queryResponse(newRows)));
+    return List.of(Buffer.buffer(BatchCodec.queryResponse(newRows.forClient(quality))));
   }
 }

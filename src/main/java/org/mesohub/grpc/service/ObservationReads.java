@@ -103,7 +103,7 @@ public final class ObservationReads {
           .onComplete(counted -> counted(call, counted, context.notices(), why), call::fail);
     } else {
       Form.Kind form =
-          QueryResponseEncoder.kind(request.getArrow(), request.getHistory(), context.notices());
+          QueryResponseEncoder.kind(request.getArrow(), question.query(), context.notices());
       respond(call, answerer.rows(question).map(context::shared), form, why);
     }
   }
@@ -121,7 +121,7 @@ public final class ObservationReads {
     // It may refuse the request, so it precedes the read, which pins a snapshot.
     Explanation why =
         request.hasExplain() ? new Explanation(answerer, rows, request.getExplain()) : null;
-    Form.Kind form = QueryResponseEncoder.kind(request.getArrow(), false, context.notices());
+    Form.Kind form = QueryResponseEncoder.kind(request.getArrow(), question.query(), context.notices());
     respond(call, answerer.latest(question).map(context::shared), form, why);
   }
 

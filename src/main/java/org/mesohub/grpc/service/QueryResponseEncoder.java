@@ -1,5 +1,7 @@
 package org.mesohub.grpc.service;
 
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Quality;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Future;
@@ -29,21 +31,23 @@ import org.mesohub.storage.scan.HistoryColumns;
 final class QueryResponseEncoder implements Form {
   private final boolean asArrow;
   private final boolean history;
+  private final Quality quality;
   private final Notices notices;
 
   /** Null for column batches, and until the header has given the columns. */
   private @Nullable BatchWriter arrow;
 
-  private QueryResponseEncoder(boolean asArrow, boolean history, Notices notices) {
+  private QueryResponseEncoder(boolean asArrow, Query query, Notices notices) {
     this.asArrow = asArrow;
-    this.history = history;
+    this.history = query.history();
+    this.quality = query.quality();
     this.notices = notices;
   }
 
-  static Form.Kind kind(boolean asArrow, boolean history, Notices notices) {
+  static Form.Kind kind(boolean asArrow, Query query, Notices notices) {
     return new Form.Kind(
         asArrow ? "mesohub.v1.arrow" : "mesohub.v1",
-        () -> new QueryResponseEncoder(asArrow, history, notices));
+        () -> new QueryResponseEncoder(asArrow, query, notices));
   }
 
   /** The bytes that a writer appends. */
@@ -71,7 +75,8 @@ final class QueryResponseEncoder implements Form {
     BatchWriter writer = arrow;
     if (writer == null) {
       // Unused origins may name the files of networks that the client may not read.
-      return List.of(BatchEncoder.message(QueryResponse.BATCH_FIELD_NUMBER, batch.compact(), null));
+      AnswerBatch sent = batch.compact().forClient(quality);
+      return List.of(BatchEncoder.message(QueryResponse.BATCH_FIELD_NUMBER, sent, null));
     }
     ByteString rows = written(out -> writer.rows(HistoryColumns.with(batch), out));
     return List.of(Buffer.buffer(QueryResponse.newBuilder().setArrow(rows).build().toByteArray()));

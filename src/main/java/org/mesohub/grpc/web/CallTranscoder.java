@@ -143,7 +143,7 @@ public final class CallTranscoder {
         request,
         response,
         "%s expects a %s".formatted(method.getFullName(), method.getInputType().getFullName()),
-        body -> framed(method, body.toString(StandardCharsets.UTF_8), response));
+        body -> framed(method, body.toString(StandardCharsets.UTF_8)));
   }
 
   /** Converts a request body to length-prefixed gRPC messages. */
@@ -188,7 +188,7 @@ public final class CallTranscoder {
   }
 
   /** Converts JSON to a length-prefixed message; for a client-streaming method, one per line. */
-  private static Buffer framed(MethodDescriptor method, String text, JsonResponse response)
+  private static Buffer framed(MethodDescriptor method, String text)
       throws InvalidProtocolBufferException {
     Buffer framed = Buffer.buffer();
     for (String json : method.isClientStreaming() ? text.lines().toList() : List.of(text)) {
@@ -200,9 +200,7 @@ public final class CallTranscoder {
         new JsonObject(json); // rejects trailing text, which the protobuf parser ignores
         JsonFormat.parser().merge(json, message);
       }
-      DynamicMessage built = message.build();
-      response.requested(built);
-      byte[] bytes = built.toByteArray();
+      byte[] bytes = message.build().toByteArray();
       framed.appendByte((byte) 0).appendInt(bytes.length).appendBytes(bytes);
     }
     return framed;

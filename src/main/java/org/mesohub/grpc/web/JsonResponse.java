@@ -108,11 +108,6 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
     this.method = method;
   }
 
-  /** Takes a message of the request, before the response begins. */
-  void requested(Message message) {
-    rows.requested(message);
-  }
-
   @Override
   Future<Void> messages(Buffer bytes) {
     var complete = new ArrayList<byte[]>(1);

@@ -36,21 +36,6 @@ final class RowLines {
 
   private List<Column> columns = List.of();
   private NdjsonWriter writer = new NdjsonWriter(columns);
-  private volatile RowStyle style = RowStyle.DEFAULT;
-
-  /** Takes the request, which says whether failed values are removed. */
-  void requested(Message request) {
-    Map<String, Object> fields = new HashMap<>();
-    request.getAllFields().forEach((field, value) -> fields.put(field.getName(), value));
-    Quality named =
-        fields.get("quality") instanceof EnumValueDescriptor value
-            ? Quality.forNumber(value.getNumber())
-            : Quality.QUALITY_UNSPECIFIED;
-    boolean asStored = fields.containsKey("raw") || fields.containsKey("history");
-    if (named != null && RequestCodec.ofClient(named, asStored) == Quality.QUALITY_REMOVE) {
-      style = style.withoutMissing();
-    }
-  }
 
   /**
    * Returns a lazy iterator over the lines of one message, for one thread at a time.
@@ -66,7 +51,7 @@ final class RowLines {
       columns = BatchCodec.columns(read.header().getColumnsList());
       var shown = new ArrayList<>(Provenance.COLUMNS);
       shown.addAll(columns);
-      writer = new NdjsonWriter(shown, style);
+      writer = new NdjsonWriter(shown);
     }
     String line = JsonResponse.PRINTER.print(QueryResponse.parseFrom(message));
     return Collections.singleton(Buffer.buffer(line + "\n")).iterator();

@@ -1,5 +1,10 @@
 package org.mesohub.node.data;
 
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.PutRequest;
+import org.mesohub.proto.v1.PutHeader;
+import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.QueryResponse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -133,6 +138,25 @@ class RoundTripIT {
     assertThat(export(origin, "get --raw -f ndjson"))
         .contains("\"TMPF\":170", "\"battery[V]\":12.7")
         .doesNotContain("\"air_temperature[Cel]\":null");
+  }
+
+  @Test
+  void a_default_batch_does_not_replace_the_values_that_it_lacks() throws IOException {
+    NodeFixture origin = origins.computeIfAbsent(FAILED, RoundTripIT::origin);
+    List<QueryResponse> read =
+        NodeFixture.await(
+            origin.call(
+                ObservationServiceGrpcClient.Query, List.of(QueryRequest.getDefaultInstance())));
+    var header = PutHeader.newBuilder().addAllColumns(read.get(0).getHeader().getColumnsList());
+    List<PutRequest> put =
+        List.of(
+            PutRequest.newBuilder().setHeader(header).build(),
+            PutRequest.newBuilder().setBatch(read.get(1).getBatch()).build());
+
+    assertThat(NodeFixture.await(origin.call(ObservationServiceGrpcClient.Put, put)))
+        .extracting(PutResponse::getUnchanged)
+        .containsExactly(1L);
+    assertThat(export(origin, "get --raw -f ndjson")).contains("\"TMPF\":170");
   }
 
   @Test
