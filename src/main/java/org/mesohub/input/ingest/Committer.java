@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest;
 
+import org.mesohub.storage.segment.DecimalCoding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -108,6 +109,13 @@ public final class Committer implements AutoCloseable {
   /** The gate of new stored formats: whether every voter is known to read a feature level. */
   public boolean mayWrite(int level) {
     return featureLevel.getAsInt() >= level;
+  }
+
+  /** The best coding of chunks that every voter is known to read. */
+  public DecimalCoding decimalCoding() {
+    return mayWrite(Snapshots.WITH_COMPACT_DECIMALS)
+        ? DecimalCoding.COMPACT
+        : DecimalCoding.AS_WRITTEN;
   }
 
   /** Whether queries are currently waiting for CPU time. */

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest;
 
+import org.mesohub.storage.segment.DecimalCoding;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -222,6 +223,7 @@ public final class Ingest implements AutoCloseable {
             pins,
             catalogue::state,
             encoders,
+            this::decimalCoding,
             settings.networks::currentLicences,
             clockMicros);
     this.memory = new PutMemory(settings.limits.readerBytesMax());
@@ -251,7 +253,7 @@ public final class Ingest implements AutoCloseable {
     this.puts =
         new PutQueue(
             committer, this::prepareEarly, spilledPreparers, settings.limits.waitingPutsMax());
-    Supplier<RunUpload> uploads = () -> new RunUpload(store, leases, catalogue::state, encoders);
+    Supplier<RunUpload> uploads = () -> new RunUpload(store, leases, catalogue::state, encoders, decimalCoding());
     this.reverter = new Reverter(catalogue, engine, pins, uploads, committer, space);
     var cleanup = new SourceCleanup(catalogue, engine, pins, uploads);
     this.replacing =
@@ -319,6 +321,10 @@ public final class Ingest implements AutoCloseable {
 
   public PutSession open(PutOptions options) {
     return options.series() == null ? new RereadingPut(() -> openOnce(options)) : openOnce(options);
+  }
+
+  private DecimalCoding decimalCoding() {
+    return committer.decimalCoding();
   }
 
   /** Whether every voter can read the meanings of values. */

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest;
 
+import org.mesohub.storage.segment.DecimalCoding;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SortedMap;
@@ -48,7 +49,7 @@ public final class RestoreMerge {
       QueryEngine engine, ChunkStore store, Leases leases, Supplier<CatalogueState> catalogue) {
     this.engine = engine;
     this.stations = new StationRegister(store);
-    this.upload = new RunUpload(store, leases, catalogue, Runnable::run);
+    this.upload = new RunUpload(store, leases, catalogue, Runnable::run, DecimalCoding.COMPACT);
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest;
 
+import org.mesohub.storage.segment.DecimalCoding;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -57,15 +58,24 @@ public final class RunUpload {
   private @Nullable EncodedChunk first;
   private long bytes;
 
+  /** For pages, and for rows that every member reads. It encodes on the calling thread. */
+  public RunUpload(ChunkStore store, Leases leases, Supplier<CatalogueState> catalogue) {
+    this(store, leases, catalogue, Runnable::run, DecimalCoding.AS_WRITTEN);
+  }
+
   /**
    * @param workers threads that encode in parallel with the calling thread
    */
   public RunUpload(
-      ChunkStore store, Leases leases, Supplier<CatalogueState> catalogue, Executor workers) {
+      ChunkStore store,
+      Leases leases,
+      Supplier<CatalogueState> catalogue,
+      Executor workers,
+      DecimalCoding coding) {
     this.store = store;
     this.leases = leases;
     this.catalogue = catalogue;
-    this.encoder = new ParallelChunkEncoder(workers, this::onChunk);
+    this.encoder = new ParallelChunkEncoder(workers, coding, this::onChunk);
   }
 
   /** Adds rows that follow those added before. */
@@ -130,7 +140,7 @@ public final class RunUpload {
         new ChunkEncoder(chunk -> {
           enqueue(chunk);
           objects.add(AsideObjects.of(chunk, timeMicros));
-        });
+        }, 0, DecimalCoding.AS_WRITTEN);
     aside.add(Sorter.sort(versions));
     aside.finish();
     return objects;

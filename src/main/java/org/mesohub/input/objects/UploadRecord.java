@@ -254,7 +254,7 @@ final class UploadRecord {
    */
   private @Nullable Applied settle(List<Block> blocks, Entries entries) {
     var upload =
-        new RunUpload(parts.store(), parts.leases(), parts.catalogue()::state, Runnable::run);
+        new RunUpload(parts.store(), parts.leases(), parts.catalogue()::state);
     return Leases.releaseAfter(() -> propose(blocks, entries, upload), upload::release);
   }
 

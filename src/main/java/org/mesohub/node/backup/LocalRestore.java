@@ -162,8 +162,9 @@ final class LocalRestore implements Backups.Restore {
       throw ApiException.invalid(refusal);
     }
     BackedUpSettings.requireSameNames(here, backup);
-    // A snapshot does not say whether its chunks have meanings.
-    if (!parts.committer().mayWrite(Math.max(Snapshots.levelOf(backup), Snapshots.WITH_MEANINGS))) {
+    // A snapshot does not say which versions its chunks have.
+    int level = Math.max(Snapshots.levelOf(backup), Snapshots.WITH_COMPACT_DECIMALS);
+    if (!parts.committer().mayWrite(level)) {
       throw ApiException.unavailable(
           "not every member is known to read this backup; nothing was changed: start and upgrade all members");
     }

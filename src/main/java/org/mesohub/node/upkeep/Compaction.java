@@ -52,8 +52,7 @@ final class Compaction {
   private final CatalogueLog catalogue;
   private final QueryEngine engine;
   private final ChunkSource chunks;
-  private final ChunkStore store;
-  private final Leases leases;
+  private final Supplier<RunUpload> uploads;
   private final Pins pins;
   private long bytes;
 
@@ -61,16 +60,14 @@ final class Compaction {
       CatalogueLog catalogue,
       QueryEngine engine,
       ChunkSource chunks,
-      ChunkStore store,
-      Leases leases,
+      Supplier<RunUpload> uploads,
       Pins pins,
       Rests rests) {
     this.rests = rests;
     this.catalogue = catalogue;
     this.engine = engine;
     this.chunks = chunks;
-    this.store = store;
-    this.leases = leases;
+    this.uploads = uploads;
     this.pins = pins;
   }
 
@@ -109,7 +106,7 @@ final class Compaction {
               stored * CompactionPlan.heapBytes(rows / Math.max(1, stored))
                   + (day.getValue().size() - stored) * CompactionPlan.heapBytes(0));
     }
-    var upload = new RunUpload(store, leases, catalogue::state, Runnable::run);
+    RunUpload upload = uploads.get();
     Supplier<Boolean> merge = () -> mergeRuns(task, upload, throttled, between, erasure);
     return HeapPool.PROCESS.run(
         HeapPlan.COMPACTION, bytes, () -> Leases.releaseAfter(merge, upload::release));

@@ -163,11 +163,11 @@ public final class Upkeep implements AutoCloseable {
     this.engine = engine;
     this.pins = pins;
     this.committer = committer;
-    this.uploads = () -> new RunUpload(store, leases, catalogue::state, Runnable::run);
+    this.uploads = () -> new RunUpload(store, leases, catalogue::state, Runnable::run, committer.decimalCoding());
     this.chunks = chunks;
     this.store = store;
     this.candidates = new CoalescingCandidates(chunks);
-    this.compaction = new Compaction(catalogue, engine, chunks, store, leases, pins, rests);
+    this.compaction = new Compaction(catalogue, engine, chunks, uploads, pins, rests);
     this.sweeper = new Sweeper(catalogue, store, leases, rests, counters.failures());
     this.collection =
         new GarbageCollector(catalogue, chunks, store, leases, cluster, committer, sweeper);

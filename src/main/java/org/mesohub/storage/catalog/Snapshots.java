@@ -29,7 +29,7 @@ public final class Snapshots {
    * What this release may use of the catalogue; a snapshot that uses more is refused. The levels
    * are listed in {@code docs/development/stored-formats.md}.
    */
-  public static final int FEATURE_LEVEL = 24;
+  public static final int FEATURE_LEVEL = 25;
 
   /** Level that every voter must know before a chunk says how its values were read. */
   public static final int WITH_MEANINGS = 19;
@@ -48,6 +48,9 @@ public final class Snapshots {
 
   /** Level that every voter must know before a token is limited to a group or expires. */
   public static final int WITH_LIMITED_TOKENS = 24;
+
+  /** Level that every voter must know before a chunk has version 5. */
+  public static final int WITH_COMPACT_DECIMALS = 25;
 
   // Every member reads these. A snapshot records them, so that no older release misreads it.
   private static final int WITHOUT_PARTS = 2;

@@ -38,15 +38,15 @@ public final class ChunkEncoder {
   private boolean expectsHalves;
 
   public ChunkEncoder(Consumer<EncodedChunk> sink) {
-    this(sink, 0);
+    this(sink, 0, DecimalCoding.COMPACT);
   }
 
   /**
    * @param rowsExpected rows that will come, to make room for at once; 0: unknown
    */
-  public ChunkEncoder(Consumer<EncodedChunk> sink, int rowsExpected) {
+  public ChunkEncoder(Consumer<EncodedChunk> sink, int rowsExpected, DecimalCoding coding) {
     this.sink = sink;
-    this.buffer = new RowBuffer(rowsExpected);
+    this.buffer = new RowBuffer(rowsExpected, coding);
   }
 
   /** Adds rows that follow those added before; full chunks go to the sink. */

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest;
 
+import org.mesohub.storage.segment.DecimalCoding;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -100,7 +101,7 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
     engine = new QueryEngine(chunks);
     drafter =
         new CommitPreparer(
-            engine, this, leases, pins, machine::state, Runnable::run, Map::of, () -> NOON);
+            engine, this, leases, pins, machine::state, Runnable::run, () -> DecimalCoding.COMPACT, Map::of, () -> NOON);
     committer =
         new Committer(
             new PutGroupCommit(catalogue, drafter, pins, this, () -> shortage, () -> 0), 4_096);

@@ -1,5 +1,6 @@
 package org.mesohub.storage.segment;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,6 +66,49 @@ public final class VersionRows {
       list.add(new Row(key, origins.get(random.nextInt(3)), cells));
     }
     list.sort(java.util.Comparator.comparing(Row::key));
+    return list;
+  }
+
+  /**
+   * Hourly temperatures with their extremes, written without trailing zeros.
+   *
+   * @param oddness how many cells in 20 are missing, absent or written in another way
+   */
+  public static List<Row> hourly(Random random, int rows, int oddness) {
+    List<Column> columns =
+        Stream.of("", "_maximum", "_minimum")
+            .map(end -> Column.decimal("air_temperature" + end, end.isEmpty() ? 0 : 3_600, "Cel"))
+            .toList();
+    int digits = random.nextInt(4) == 0 && oddness > 0 ? 19 : 3;
+    var list = new ArrayList<Row>();
+    int sample = 0;
+    for (int i = 0; i < rows; i++) {
+      int before = i % 24 == 0 ? random.nextInt(-100, 300) : sample;
+      sample = before + random.nextInt(-20, 21);
+      int[] tenths = {
+        sample,
+        Math.max(sample, before) + random.nextInt(2),
+        Math.min(sample, before) - random.nextInt(2)
+      };
+      var cells = new TreeMap<Column, String>();
+      for (int c = 0; c < tenths.length; c++) {
+        String cell =
+            switch (random.nextInt(20) < oddness ? random.nextInt(6) : -1) {
+              case 0 -> null;
+              case 1 -> MISSING;
+              case 2 -> CellState.NEGATIVE_ZERO + random.nextInt(3) + ":0";
+              case 3 -> "2:" + 10 * tenths[c];
+              case 4 -> random.nextInt(digits) + ":" + tenths[c];
+              case 5 -> "0:" + (digits > 3 ? 999_999_999_999_999_999L : 0);
+              default -> tenths[c] % 10 == 0 ? "0:" + tenths[c] / 10 : "1:" + tenths[c];
+            };
+        if (cell != null) {
+          cells.put(columns.get(c), cell);
+        }
+      }
+      var station = new StationKey("1", "S%04d".formatted(i / 24));
+      list.add(new Row(new RowKey(station, i % 24 * 3_600_000_000L), Origin.local("a", ""), cells));
+    }
     return list;
   }
 

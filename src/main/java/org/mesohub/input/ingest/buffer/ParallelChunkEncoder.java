@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.buffer;
 
+import org.mesohub.storage.segment.DecimalCoding;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -37,6 +38,7 @@ public final class ParallelChunkEncoder {
   private static final int TASKS_MAX = 2;
 
   private final Executor workers;
+  private final DecimalCoding coding;
   private final Consumer<EncodedChunk> sink;
   private final Deque<FutureTask<Encoder>> tasks = new ArrayDeque<>();
   private final Deque<Encoder> idle = new ArrayDeque<>();
@@ -61,9 +63,9 @@ public final class ParallelChunkEncoder {
     final List<EncodedChunk> chunks = new ArrayList<>();
     final ChunkEncoder encoder;
 
-    Encoder(Set<Column> columns, int rows) {
+    Encoder(Set<Column> columns, int rows, DecimalCoding coding) {
       this.columns = columns;
-      this.encoder = new ChunkEncoder(chunks::add, rows);
+      this.encoder = new ChunkEncoder(chunks::add, rows, coding);
     }
 
     Encoder encode(List<VersionBatch> rows) {
@@ -74,7 +76,8 @@ public final class ParallelChunkEncoder {
     }
   }
 
-  public ParallelChunkEncoder(Executor workers, Consumer<EncodedChunk> sink) {
+  public ParallelChunkEncoder(Executor workers, DecimalCoding coding, Consumer<EncodedChunk> sink) {
+    this.coding = coding;
     this.workers = workers;
     this.sink = sink;
   }
@@ -187,7 +190,7 @@ public final class ParallelChunkEncoder {
       count += batch.rows().rows();
     }
     Encoder used = idle.poll();
-    return used != null && used.columns.equals(columns) ? used : new Encoder(columns, count);
+    return used != null && used.columns.equals(columns) ? used : new Encoder(columns, count, coding);
   }
 
   private void emitOldest() {

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.commit;
 
+import org.mesohub.storage.segment.DecimalCoding;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -92,6 +93,9 @@ public final class CommitPreparer {
    */
   private static final int RECOUNTED_KEYS_MAX = 2_048;
 
+  /** What decides the bytes of the chunks of a put, besides its rows. */
+  private record Encoding(PutSource source, DecimalCoding decimals) {}
+
   private final QueryEngine engine;
   private final ChunkStore store;
   private final Leases leases;
@@ -99,6 +103,7 @@ public final class CommitPreparer {
   private final Supplier<CatalogueState> catalogue;
   private final Supplier<Map<String, String>> licences;
   private final Executor encoders;
+  private final Supplier<DecimalCoding> coding;
   private final LongSupplier clockMicros;
 
   /** The stored keys of the days that receive small puts; queried on the committer's thread. */
@@ -120,6 +125,7 @@ public final class CommitPreparer {
       Pins pins,
       Supplier<CatalogueState> catalogue,
       Executor encoders,
+      Supplier<DecimalCoding> coding,
       Supplier<Map<String, String>> licences,
       LongSupplier clockMicros) {
     this.engine = engine;
@@ -128,6 +134,7 @@ public final class CommitPreparer {
     this.pins = pins;
     this.catalogue = catalogue;
     this.encoders = encoders;
+    this.coding = coding;
     this.licences = licences;
     this.clockMicros = clockMicros;
     this.keyIndex =
@@ -164,23 +171,29 @@ public final class CommitPreparer {
     Origin origin = Origin.local("", "");
     ObservationBatch sorted = Sorter.sort(rows, origin).batch().rows();
     PreparedCommit prepared =
-        new Preparation(basis, List.of(PutSource.of(origin)), true, Withdrawals.NONE)
+        new Preparation(basis, List.of(PutSource.of(origin)), true, Withdrawals.NONE, coding.get())
             .run(p -> p.addSmall(sorted, new int[rows.rows()]));
     return prepared.tallies().get(0).stored();
   }
 
   public PreparedCommit prepare(
       CatalogueState basis, PutRows rows, PutSource source, boolean dryRun) {
-    // A lost chunk may be of a release that stored no meanings.
-    List<PutSource> repairs =
+    DecimalCoding present = coding.get();
+    // A lost chunk may be of a release that coded decimals as written, or stored no meanings.
+    List<Encoding> repairs =
         dryRun || rows instanceof PutRows.Stamped
             ? List.of()
-            : Stream.of(source, source.withoutMeanings()).distinct().toList();
+            : Stream.of(
+                    new Encoding(source, present),
+                    new Encoding(source, DecimalCoding.AS_WRITTEN),
+                    new Encoding(source.withoutMeanings(), DecimalCoding.AS_WRITTEN))
+                .distinct()
+                .toList();
     List<PreparedCommit> restored = new ArrayList<>();
     try {
       while (true) {
         try {
-          return prepareOnce(basis, rows, source, dryRun);
+          return prepareOnce(basis, rows, new Encoding(source, present), dryRun);
         } catch (StoreException e) {
           if (restored.size() == repairs.size() || !StoreException.isDamage(e)) {
             throw e;
@@ -197,17 +210,19 @@ public final class CommitPreparer {
    * Uploads the chunks that the rows would produce in an empty store. Chunks are content-addressed,
    * so this restores lost chunks that the same file once produced; any others become garbage.
    */
-  private PreparedCommit storeUncompared(CatalogueState basis, PutRows rows, PutSource source) {
+  private PreparedCommit storeUncompared(CatalogueState basis, PutRows rows, Encoding encoding) {
     PutRows fresh =
         rows instanceof PutRows.Sorted sorted
             ? new PutRows.Sorted(sorted.batch(), sorted.withdrawals())
             : rows;
-    return prepareOnce(CatalogueState.empty(basis.clusterId()), fresh, source, false);
+    return prepareOnce(CatalogueState.empty(basis.clusterId()), fresh, encoding, false);
   }
 
   private PreparedCommit prepareOnce(
-      CatalogueState basis, PutRows rows, PutSource source, boolean dryRun) {
-    var preparation = new Preparation(basis, List.of(source), dryRun, rows.withdrawals());
+      CatalogueState basis, PutRows rows, Encoding encoding, boolean dryRun) {
+    PutSource source = encoding.source;
+    var preparation =
+        new Preparation(basis, List.of(source), dryRun, rows.withdrawals(), encoding.decimals);
     if (rows instanceof PutRows.Stamped stamped) {
       return preparation.run(
           stamped.wereAside()
@@ -310,7 +325,7 @@ public final class CommitPreparer {
     Sorter.Sorted sorted = Sorter.sort(puts, sources.get(0).origin());
     int[] putOf = putOf(puts, sorted.inputRow());
     ObservationBatch rows = sorted.batch().rows();
-    var preparation = new Preparation(basis, sources, false, withdrawals);
+    var preparation = new Preparation(basis, sources, false, withdrawals, coding.get());
     return preparation.run(small ? p -> p.addSmall(rows, putOf) : p -> p.addFiles(rows, putOf));
   }
 
@@ -349,18 +364,20 @@ public final class CommitPreparer {
     private final CorrectedSummaries summaries;
     private final FormerTimes formerTimes;
     private final AsideRows aside;
+    private final DecimalCoding decimals;
     private boolean leavesOutRows;
 
     /** Whether an earlier pass over the same rows has found the {@link #summaries}. */
     private final boolean writesSummaries;
 
     Preparation(
-        CatalogueState basis, List<PutSource> sources, boolean dryRun, Withdrawals withdrawals) {
+        CatalogueState basis, List<PutSource> sources, boolean dryRun, Withdrawals withdrawals, DecimalCoding decimals) {
       this(
           basis,
           sources,
           dryRun,
           withdrawals,
+          decimals,
           new CorrectedSummaries(new StoredVersions(engine, basis), sources.size() > 1));
     }
 
@@ -369,6 +386,7 @@ public final class CommitPreparer {
         List<PutSource> sources,
         boolean dryRun,
         Withdrawals withdrawals,
+        DecimalCoding decimals,
         CorrectedSummaries summaries) {
       int puts = sources.size();
       this.summaries = summaries;
@@ -383,7 +401,8 @@ public final class CommitPreparer {
       this.conflicts = new Conflicts[puts];
       Arrays.fill(conflicts, Conflicts.NONE);
       this.repeats = new RepeatRecorder(puts, licences.get());
-      this.upload = dryRun ? null : new RunUpload(store, leases, catalogue, encoders);
+      this.upload = dryRun ? null : new RunUpload(store, leases, catalogue, encoders, decimals);
+      this.decimals = decimals;
       this.formerTimes = new FormerTimes(new StoredVersions(engine, basis));
       this.aside = new AsideRows(basis, upload, nowMicros);
     }
@@ -397,7 +416,7 @@ public final class CommitPreparer {
         }
         // A summary may sort before rows that are already encoded, so the run is made again.
         upload.release();
-        return new Preparation(basis, sources, false, withdrawals, summaries).run(addRows);
+        return new Preparation(basis, sources, false, withdrawals, decimals, summaries).run(addRows);
       } catch (RuntimeException | Error e) {
         if (upload != null) {
           upload.release();
@@ -428,6 +447,7 @@ public final class CommitPreparer {
     private boolean isReusable(ChunkSummary chunk, PutSource source) {
       var times = new TimeRange(chunk.timeMinMicros(), chunk.timeMaxMicros() + 1);
       return source.byRow() == null
+          && decimals == DecimalCoding.COMPACT // that of spilled chunks
           && basis.edits().approvals().all().allMatch(one -> one.reach().intersect(times).isEmpty())
           && basis.edits().shifts().all().noneMatch(one -> one.edit().overlaps(times))
           && basis

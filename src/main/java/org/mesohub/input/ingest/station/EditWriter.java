@@ -212,7 +212,7 @@ public record EditWriter(
 
   /** Proposes an entry once the pages that it has added are durable; null on a conflict. */
   public @Nullable Done propose(Function<RunUpload, Entry.Builder> entry) {
-    var upload = new RunUpload(store, leases, catalogue::state, Runnable::run);
+    var upload = new RunUpload(store, leases, catalogue::state);
     return Leases.releaseAfter(
         () -> {
           Entry.Builder proposal = entry.apply(upload);

@@ -135,7 +135,7 @@ public final class Repairer {
       if (dryRun || plan.entries().isEmpty()) {
         return all;
       }
-      var upload = new RunUpload(parts.store, parts.leases, parts.catalogue::state, Runnable::run);
+      var upload = new RunUpload(parts.store, parts.leases, parts.catalogue::state);
       return Leases.releaseAfter(() -> commit(plan, days, upload), upload::release)
           ? new Repairs.Dropped(
               List.copyOf(days),

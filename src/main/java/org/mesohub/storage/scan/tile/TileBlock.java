@@ -1,5 +1,6 @@
 package org.mesohub.storage.scan.tile;
 
+import org.mesohub.storage.segment.TrailingZeros;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -146,12 +147,7 @@ public final class TileBlock {
   /** The state of a row in a known span. */
   public byte state(int span, int row) {
     byte state = (byte) spanTags[span];
-    if (isTrimmed(span)) {
-      for (long rest = scaled()[row]; state > 0 && rest % 10 == 0; rest /= 10) {
-        state--;
-      }
-    }
-    return state;
+    return isTrimmed(span) ? (byte) (state - TrailingZeros.count(scaled()[row], scale)) : state;
   }
 
   private boolean isTrimmed(int span) {
@@ -205,7 +201,7 @@ public final class TileBlock {
       end = at + Math.min(to, spanEnd(span)) - from;
       Arrays.fill(states, start, end, (byte) spanTags[span]);
       if (isTrimmed(span)) {
-        trim(start, end, values, states);
+        TrailingZeros.trim(start, end, scale, values, states);
       } else if (!isUniform()) {
         long factor = factor((byte) spanTags[span]);
         for (int row = start; factor > 1 && row < end; row++) {
@@ -213,35 +209,6 @@ public final class TileBlock {
         }
       }
     }
-  }
-
-  /**
-   * Trailing zeros are unpredictable, so it marks the values that have one without a branch, and
-   * then visits only those.
-   */
-  private void trim(int from, int to, long[] values, byte[] states) {
-    for (int first = from; first < to && scale > 0; first += Long.SIZE) {
-      int count = Math.min(Long.SIZE, to - first);
-      for (long left = endingInZero(values, first, count); left != 0; left &= left - 1) {
-        int row = first + Long.numberOfTrailingZeros(left);
-        long rest = values[row] / 10;
-        int digits = rest == 0 ? 0 : scale - 1;
-        for (; digits > 0 && rest % 10 == 0; digits--) {
-          rest /= 10;
-        }
-        values[row] = rest;
-        states[row] = (byte) digits;
-      }
-    }
-  }
-
-  /** A bit for each of some values. */
-  private static long endingInZero(long[] values, int first, int count) {
-    long bits = 0;
-    for (int i = 0; i < count; i++) {
-      bits |= ((Math.abs(values[first + i] % 10) - 1) >>> (Long.SIZE - 1)) << i;
-    }
-    return bits;
   }
 
   /** Null unless the states differ within spans. */

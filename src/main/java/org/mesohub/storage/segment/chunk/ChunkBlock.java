@@ -139,6 +139,19 @@ public final class ChunkBlock implements Block {
     if (isAbsent(column)) {
       return reader.absent(rows);
     }
+    Extreme extreme = reader.extreme();
+    return reader.cells(stored(column), extreme == null ? null : predicted(extreme));
+  }
+
+  private long[] predicted(Extreme extreme) {
+    long[] numbers =
+        isAbsent(extreme.samples()) ? new long[rows] : stored(extreme.samples()).numbers();
+    extreme.predict(numbers, runs().startMask, rows);
+    return numbers;
+  }
+
+  private ColumnReader.Stored stored(int column) {
+    ColumnReader reader = header.columns.get(column);
     int part = header.part(index, ChunkHeader.KEY_PARTS + column);
     PatternStates states = reader.byPattern();
     int[] patterns = states != null && states.needsPatterns() ? pattern() : NO_PATTERNS;

@@ -1,5 +1,6 @@
 package org.mesohub.storage.segment.chunk;
 
+import org.mesohub.storage.segment.TrailingZeros;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +16,9 @@ import org.mesohub.storage.segment.codec.EncodeScratch;
 final class ChunkColumn {
   /** Scale form of a column whose cells have different scales. */
   static final int MIXED_SCALES = CellState.SCALE_MAX + 1;
+
+  /** Bounds the numbers at a {@link #commonScale}, so that no difference of them overflows. */
+  private static final long SCALED_MAX = 1L << 53;
 
   /** Whole numbers up to this size are doubles. */
   private static final long EXACT_MAX = 1L << 53;
@@ -50,6 +54,12 @@ final class ChunkColumn {
 
   /** The scale of all present cells, or {@link #MIXED_SCALES}. */
   final int scale;
+
+  /** Negative until {@link #commonScale} is known. */
+  private int commonScale = -1;
+
+  /** Whether a present cell ends with a zero after the point; known with {@link #commonScale}. */
+  private boolean isPadded;
 
   /** Texts used, ascending. */
   final List<String> texts;
@@ -187,6 +197,68 @@ final class ChunkColumn {
       n -= ~state[i] >> 31;
     }
     return scales;
+  }
+
+  /**
+   * The scale at which all its decimals can be stored. It is {@link #MIXED_SCALES} if they would be
+   * too long, or if it is shorter to state their scales than their trailing zeros, as where each
+   * station keeps one scale.
+   */
+  int commonScale() {
+    if (commonScale < 0) {
+      commonScale = column.kind() == ValueKind.DECIMAL ? findCommonScale() : MIXED_SCALES;
+    }
+    return commonScale;
+  }
+
+  private int findCommonScale() {
+    long magnitudes = 0;
+    int scales = 0;
+    int previous = 0;
+    int changes = 0;
+    int padded = 0;
+    for (int i = 0; i < size; i++) {
+      if (state[i] >= 0) {
+        long digits = Math.abs(cells.value[fromCell + i]);
+        int own = CellState.scale(state[i]);
+        magnitudes |= digits;
+        scales |= 1 << own;
+        changes += -(own ^ previous) >>> (Integer.SIZE - 1);
+        padded += (((int) (digits % 10) - 1) & -own) >>> (Integer.SIZE - 1);
+        previous = own;
+      }
+    }
+    isPadded = padded > 0;
+    int largest = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(scales);
+    return present == 0
+            || (scale == MIXED_SCALES && changes <= padded)
+            || magnitudes
+                > SCALED_MAX / Decimal.pow10(largest - Integer.numberOfTrailingZeros(scales))
+        ? MIXED_SCALES
+        : largest;
+  }
+
+  /** Writes for each row its decimal at the {@link #commonScale}, or 0. */
+  long[] scaled(long[] byRow) {
+    var factors = new long[1 << Byte.SIZE];
+    for (int own = 0; own <= commonScale(); own++) {
+      factors[own] = Decimal.pow10(commonScale() - own);
+    }
+    Arrays.fill(byRow, 0);
+    for (int i = 0; i < size; i++) {
+      byRow[row[i]] = cells.value[fromCell + i] * factors[state[i] & 0xff];
+    }
+    return byRow;
+  }
+
+  /** The trailing zeros of each present cell, given its scale; null if no cell has one. */
+  long @Nullable [] zeros(long[] scales) {
+    if (!isPadded) {
+      return null;
+    }
+    var zeros = new long[present];
+    Arrays.setAll(zeros, cell -> TrailingZeros.count(value[cell], (int) scales[cell]));
+    return zeros;
   }
 
   /** First present cell at or after a row. */

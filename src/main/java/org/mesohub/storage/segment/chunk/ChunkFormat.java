@@ -1,5 +1,6 @@
 package org.mesohub.storage.segment.chunk;
 
+import org.mesohub.storage.segment.DecimalCoding;
 import java.util.zip.CRC32C;
 import org.mesohub.storage.segment.ChunkLimits;
 import org.mesohub.storage.segment.CorruptChunkException;
@@ -15,6 +16,9 @@ public final class ChunkFormat {
 
   /** As version 3, but the header lists the origins last, after their meanings. */
   static final int VERSION_WITH_MEANINGS = 4;
+
+  /** As version 3 or 4, which the next byte names, with {@link DecimalCoding#COMPACT} columns. */
+  static final int VERSION_COMPACT = 5;
 
   /**
    * Largest number of rows in a block that a reader accepts, as a power of two, and the smallest.
@@ -35,14 +39,21 @@ public final class ChunkFormat {
 
   private ChunkFormat() {}
 
-  static void begin(ByteWriter to, boolean hasMeanings) {
+  static void begin(ByteWriter to, boolean hasMeanings, boolean isCompact) {
     to.raw(MAGIC);
+    if (isCompact) {
+      to.u8(VERSION_COMPACT);
+    }
     to.u8(hasMeanings ? VERSION_WITH_MEANINGS : VERSION);
   }
 
   /** Whether a chunk that {@link #open} has accepted says how its values were read. */
   public static boolean hasMeanings(byte[] bytes) {
-    return bytes[MAGIC.length] == VERSION_WITH_MEANINGS;
+    return bytes[prefix(bytes) - 1] == VERSION_WITH_MEANINGS;
+  }
+
+  private static int prefix(byte[] bytes) {
+    return bytes[MAGIC.length] == VERSION_COMPACT ? PREFIX + 1 : PREFIX;
   }
 
   /** Pads and appends the checksum. */
@@ -57,7 +68,7 @@ public final class ChunkFormat {
     if (bytes.length > ChunkLimits.BYTES_MAX) {
       throw ByteReader.corrupt("the chunk is larger than " + ChunkLimits.BYTES_MAX + " bytes");
     }
-    if (bytes.length < PREFIX + TRAILER) {
+    if (bytes.length <= PREFIX + TRAILER) {
       throw ByteReader.corrupt("the chunk is shorter than its frame");
     }
     for (int i = 0; i < MAGIC.length; i++) {
@@ -65,15 +76,15 @@ public final class ChunkFormat {
         throw ByteReader.corrupt("this is not a chunk");
       }
     }
-    int version = bytes[MAGIC.length] & 0xff;
+    int version = bytes[prefix(bytes) - 1] & 0xff;
     if (version != VERSION && version != VERSION_WITH_MEANINGS) {
       throw new CorruptChunkException(
           "the chunk has format version "
               + version
               + ", this release reads the versions "
               + VERSION
-              + " and "
-              + VERSION_WITH_MEANINGS
+              + " to "
+              + VERSION_COMPACT
               + "; run a release that supports it");
     }
     int end = bytes.length - TRAILER;
@@ -81,7 +92,7 @@ public final class ChunkFormat {
     if (trailer.int32() != 0 || trailer.int32() != checksum(bytes, bytes.length - 4)) {
       throw ByteReader.corrupt("the checksum is wrong");
     }
-    return new ByteReader(bytes, PREFIX, end);
+    return new ByteReader(bytes, prefix(bytes), end);
   }
 
   /** CRC-32C of the first bytes. */

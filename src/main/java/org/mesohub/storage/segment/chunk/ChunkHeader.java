@@ -88,7 +88,7 @@ public final class ChunkHeader {
     columns = new ArrayList<>(count);
     identities = new ArrayList<>(count);
     for (int c = 0; c < count; c++) {
-      columns.add(ColumnReader.read(lanes, table, patternCount, texts));
+      columns.add(ColumnReader.read(lanes, table, patternCount, texts, c));
       identities.add(columns.get(c).column());
       if (c > 0 && identities.get(c - 1).compareTo(identities.get(c)) >= 0) {
         throw ByteReader.corrupt("columns do not ascend");

@@ -179,9 +179,10 @@ public final class ChunkWriter {
     lanes.meta.varint(columns.size());
     keyWriter.writeBlocks(parts);
     var texts = new ByteWriter(256);
+    boolean isCompact = false;
     for (int c = 0; c < columns.size(); c++) {
-      var writer =
-          new ColumnWriter(columns.get(c), patterns.joined[c], keys, runs, allRows, buffer.scratch);
+      var writer = new ColumnWriter(columns, c, patterns.joined[c], keys, runs, allRows, buffer);
+      isCompact |= writer.isCompact();
       writer.writeHeader(lanes, texts);
       for (int block = 0; block < keys.blocks(); block++) {
         writer.writeBlock(block, parts.begin());
@@ -206,7 +207,7 @@ public final class ChunkWriter {
     var dictionary = new ByteWriter(stations.size() * 4);
     StationDictionaryCodec.write(stations, dictionary);
     var out = new ByteWriter(parts.size() + dictionary.size() + 65_536);
-    ChunkFormat.begin(out, meanings.length > 0);
+    ChunkFormat.begin(out, meanings.length > 0, isCompact);
     out.varint(rows);
     out.u8(Integer.numberOfTrailingZeros(ChunkLimits.BLOCK_ROWS));
     out.varint(stations.size());

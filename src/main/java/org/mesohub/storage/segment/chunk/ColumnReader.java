@@ -1,5 +1,7 @@
 package org.mesohub.storage.segment.chunk;
 
+import org.mesohub.storage.segment.TrailingZeros;
+import org.mesohub.observation.Decimal;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -14,7 +16,10 @@ import org.mesohub.storage.segment.codec.HeaderSections;
  *
  * @param byPattern states by pattern; null when the column has states of its own
  * @param states the column's own states; null when they follow from patterns
- * @param scale scale of all present cells unless {@code scales} is there
+ * @param scale that of all stored numbers; 0 if {@code scales} gives them
+ * @param scales per present cell its scale, or in a rescaled column its trailing zeros
+ * @param isRescaled whether the cells were written with fewer digits than are stored
+ * @param extreme null if the numbers are not predicted
  * @param texts dictionary of a text column
  */
 @SuppressWarnings("ArrayRecordComponent")
@@ -24,8 +29,16 @@ public record ColumnReader(
     @Nullable NumberColumn states,
     byte scale,
     @Nullable NumberColumn scales,
+    boolean isRescaled,
+    @Nullable Extreme extreme,
     NumberColumn numbers,
     String[] texts) {
+  /** Scale form of a column that is stored at its largest scale. */
+  static final int RESCALED = ChunkColumn.MIXED_SCALES + 1;
+
+  /** Precedes the scale form of a column that an {@link Extreme} predicts. */
+  static final int PREDICTED = RESCALED + 1;
+
 
   /** Decimals are below this: 18 digits. */
   private static final long DECIMAL_END = 1_000_000_000_000_000_000L;
@@ -51,8 +64,15 @@ public record ColumnReader(
     return vector(rows, all, new long[rows]);
   }
 
-  /** The cells of a block whose part of the column lies at {@code [from, end)}. */
-  ColumnVector decode(byte[] bytes, int from, int end, StationRunIndex runs, int[] pattern) {
+  /**
+   * The cells of a block as they are stored.
+   *
+   * @param scales null if the column has none
+   */
+  record Stored(byte[] states, long[] numbers, long @Nullable [] scales) {}
+
+  /** Decodes the part of the column that lies at {@code [from, end)}. */
+  Stored decode(byte[] bytes, int from, int end, StationRunIndex runs, int[] pattern) {
     int rows = runs.rows;
     var cells = new byte[rows];
     var values = new long[rows];
@@ -76,16 +96,55 @@ public record ColumnReader(
     if (at != end) {
       throw ByteReader.corrupt("a column of a block is longer than its content");
     }
-    if (scaleOf != null) {
-      applyScales(scaleOf, cells);
+    return new Stored(cells, values, scaleOf);
+  }
+
+  /**
+   * The cells as they were written, in the same arrays.
+   *
+   * @param predicted by the {@link #extreme}; null without one
+   */
+  ColumnVector cells(Stored stored, long @Nullable [] predicted) {
+    byte[] cells = stored.states;
+    long[] values = stored.numbers;
+    int rows = cells.length;
+    if (predicted != null) {
+      addToPresent(predicted, cells, values);
     }
     if (mayHaveNegativeZeros()) {
       checkZeros(cells, values);
     }
-    if (column.kind() == ValueKind.DECIMAL && numbers.magnitude(rows) >= SURELY_IN_RANGE) {
+    if (column.kind() == ValueKind.DECIMAL
+        && (predicted != null || numbers.magnitude(rows) >= SURELY_IN_RANGE)) {
       checkDigits(values);
     }
+    if (isRescaled) {
+      TrailingZeros.trim(0, rows, scale, values, cells);
+    }
+    if (stored.scales != null && isRescaled) {
+      pad(stored.scales, cells, values);
+    } else if (stored.scales != null) {
+      applyScales(stored.scales, cells);
+    }
     return vector(rows, cells, values);
+  }
+
+  private static void addToPresent(long[] predicted, byte[] cells, long[] values) {
+    for (int i = 0; i < cells.length; i++) {
+      values[i] += predicted[i] & ~(long) (cells[i] >> (Integer.SIZE - 1));
+    }
+  }
+
+  private void pad(long[] zeros, byte[] cells, long[] values) {
+    for (int i = 0; i < cells.length; i++) {
+      if (zeros[i] != 0 && cells[i] >= 0) {
+        if (zeros[i] < 0 || zeros[i] > scale - CellState.scale(cells[i])) {
+          throw ByteReader.corrupt("a number of trailing zeros is out of range");
+        }
+        values[i] *= Decimal.pow10((int) zeros[i]);
+        cells[i] += (byte) zeros[i];
+      }
+    }
   }
 
   private static byte state(Column column, long symbol, byte scale) {
@@ -144,23 +203,31 @@ public record ColumnReader(
     return codes;
   }
 
-  /** Reads a column's header part. */
+  /** Reads the header part of the column at a position. */
   static ColumnReader read(
-      HeaderSections.Reader lanes, ByteReader table, int patterns, ByteReader texts) {
-    Column column = HeaderTextCodec.readColumn(lanes.meta());
-    boolean own = lanes.meta().varint(0, 1, "a state form") == 1;
+      HeaderSections.Reader lanes,
+      ByteReader table,
+      int patterns,
+      ByteReader texts,
+      int position) {
+    ByteReader meta = lanes.meta();
+    Column column = HeaderTextCodec.readColumn(meta);
+    boolean own = meta.varint(0, 1, "a state form") == 1;
     NumberColumn states = own ? NumberColumn.read(lanes) : null;
-    boolean decimal = column.kind() == ValueKind.DECIMAL;
-    int scaleMax = decimal ? ChunkColumn.MIXED_SCALES : 0;
-    int scaleForm = lanes.meta().varint(0, scaleMax, "a scale");
+    int scaleForm = meta.varint(0, column.kind() == ValueKind.DECIMAL ? PREDICTED : 0, "a scale");
+    Extreme extreme = scaleForm == PREDICTED ? Extreme.read(meta, position) : null;
+    scaleForm = extreme == null ? scaleForm : meta.varint(0, RESCALED, "a scale");
     boolean mixed = scaleForm == ChunkColumn.MIXED_SCALES;
-    NumberColumn scales = mixed ? NumberColumn.read(lanes) : null;
-    byte scale = (byte) (mixed ? 0 : scaleForm);
+    boolean isRescaled = scaleForm == RESCALED;
+    int scale = isRescaled ? meta.varint(0, CellState.SCALE_MAX, "a scale") : mixed ? 0 : scaleForm;
+    boolean hasScales = mixed || (isRescaled && meta.varint(0, 1, "a form of zeros") == 1);
+    NumberColumn scales = hasScales ? NumberColumn.read(lanes) : null;
     NumberColumn numbers = NumberColumn.read(lanes);
-    PatternStates byPattern = own ? null : byPattern(table, patterns, column, scale);
+    PatternStates byPattern = own ? null : byPattern(table, patterns, column, (byte) scale);
     String[] dictionary =
-        column.kind() == ValueKind.TEXT ? readTexts(lanes.meta(), texts) : new String[0];
-    return new ColumnReader(column, byPattern, states, scale, scales, numbers, dictionary);
+        column.kind() == ValueKind.TEXT ? readTexts(meta, texts) : new String[0];
+    return new ColumnReader(
+        column, byPattern, states, (byte) scale, scales, isRescaled, extreme, numbers, dictionary);
   }
 
   private static PatternStates byPattern(

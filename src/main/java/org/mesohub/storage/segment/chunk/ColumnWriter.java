@@ -1,5 +1,7 @@
 package org.mesohub.storage.segment.chunk;
 
+import org.mesohub.storage.segment.DecimalCoding;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.storage.segment.codec.ByteWriter;
@@ -22,42 +24,50 @@ final class ColumnWriter {
   private final @Nullable NumberColumnWriter states;
   private final @Nullable NumberColumnWriter scales;
   private final NumberColumnWriter numbers;
+  private final @Nullable ScaledDecimals scaled;
   private final long[] scaleOf;
   private final EncodeScratch scratch;
 
+  /**
+   * @param columns those of the chunk, of which it writes the one at {@code position}
+   */
   ColumnWriter(
-      ChunkColumn column,
+      List<ChunkColumn> columns,
+      int position,
       boolean joined,
       ChunkKeys keys,
       StationRuns runs,
       int[] allRows,
-      EncodeScratch scratch) {
-    this.column = column;
+      RowBuffer buffer) {
+    this.column = columns.get(position);
     this.keys = keys;
-    this.scratch = scratch;
+    this.scratch = buffer.scratch;
     column.takePresent(scratch);
     this.states = joined ? null : stateWriter(column, keys, runs, allRows, scratch);
+    this.scaled =
+        buffer.coding == DecimalCoding.COMPACT
+            ? ScaledDecimals.of(columns, position, runs, scratch)
+            : null;
     boolean mixed = column.scale == ChunkColumn.MIXED_SCALES;
     this.scaleOf = mixed ? column.scales(scratch.longs(keys.rows() + 1)) : new long[0];
+    long[] spelling = !mixed ? null : scaled == null ? scaleOf : column.zeros(scaleOf);
     this.scales =
-        mixed
-            ? NumberColumnWriter.of(
-                column.presentRow,
-                scaleOf,
-                column.present,
-                keys,
-                runs,
-                scratch,
-                Prediction.PLAIN,
-                Prediction.REPEAT)
-            : null;
+        spelling == null ? null : writer(spelling, runs, Prediction.PLAIN, Prediction.REPEAT);
     int[] modes =
         column.column.kind() == ValueKind.DECIMAL
             ? new int[] {Prediction.DELTA, Prediction.PLAIN, Prediction.REPEAT}
             : new int[] {Prediction.PLAIN, Prediction.REPEAT};
-    this.numbers =
-        NumberColumnWriter.of(
-            column.presentRow, column.value, column.present, keys, runs, scratch, modes);
+    this.numbers = writer(scaled == null ? column.value : scaled.numbers(), runs, modes);
+  }
+
+  private NumberColumnWriter writer(long[] ofPresent, StationRuns runs, int... modes) {
+    return NumberColumnWriter.of(
+        column.presentRow, ofPresent, column.present, keys, runs, scratch, modes);
+  }
+
+  /** Whether it needs chunk version 5. */
+  boolean isCompact() {
+    return scaled != null;
   }
 
   private static NumberColumnWriter stateWriter(
@@ -78,7 +88,18 @@ final class ColumnWriter {
     if (states != null) {
       states.writeTables(lanes);
     }
-    lanes.meta.u8(column.scale);
+    Extreme extreme = scaled == null ? null : scaled.extreme();
+    if (extreme != null) {
+      lanes.meta.u8(ColumnReader.PREDICTED);
+      extreme.write(lanes.meta);
+    }
+    if (scaled != null && column.scale == ChunkColumn.MIXED_SCALES) {
+      lanes.meta.u8(ColumnReader.RESCALED);
+      lanes.meta.u8(column.commonScale());
+      lanes.meta.u8(scales == null ? 0 : 1);
+    } else {
+      lanes.meta.u8(column.scale);
+    }
     if (scales != null) {
       scales.writeTables(lanes);
     }
@@ -98,7 +119,12 @@ final class ColumnWriter {
     }
     if (scales != null) {
       scales.close();
+    }
+    if (scaleOf.length > 0) {
       scratch.give(scaleOf);
+    }
+    if (scaled != null) {
+      scratch.give(scaled.numbers());
     }
   }
 

@@ -1,5 +1,6 @@
 package org.mesohub.storage.segment.chunk;
 
+import org.mesohub.storage.segment.DecimalCoding;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -30,6 +31,7 @@ public final class RowBuffer {
   /** Columns beyond these get little room at first: most cells of many columns are absent. */
   private static final int COLUMNS_ROOMY = 32;
 
+  final DecimalCoding coding;
   private final int rowsExpected;
   private int capacity;
   public int rows;
@@ -53,7 +55,8 @@ public final class RowBuffer {
    * @param rowsExpected rows that will come before the next chunk is cut, as far as is known; 0:
    *     unknown
    */
-  public RowBuffer(int rowsExpected) {
+  public RowBuffer(int rowsExpected, DecimalCoding coding) {
+    this.coding = coding;
     this.rowsExpected = Math.min(rowsExpected, ChunkLimits.ROWS_MAX);
     this.capacity = Math.max(1024, this.rowsExpected);
     this.station = new int[capacity];

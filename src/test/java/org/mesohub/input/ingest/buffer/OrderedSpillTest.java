@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.buffer;
 
+import org.mesohub.storage.segment.DecimalCoding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -118,6 +119,7 @@ class OrderedSpillTest {
               world.pins,
               world::state,
               Runnable::run,
+              () -> DecimalCoding.COMPACT,
               () -> input == Input.LICENSED_NETWORK ? Map.of("1", "CC0") : Map.of(),
               () -> IngestWorld.NOON);
 

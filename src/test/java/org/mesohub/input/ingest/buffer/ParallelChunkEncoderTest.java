@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.buffer;
 
+import org.mesohub.storage.segment.DecimalCoding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,7 +46,7 @@ class ParallelChunkEncoderTest {
 
   private static List<EncodedChunk> encode(VersionBatch all, Random cuts, Executor workers) {
     var chunks = new ArrayList<EncodedChunk>();
-    var tasks = new ParallelChunkEncoder(workers, chunks::add);
+    var tasks = new ParallelChunkEncoder(workers, DecimalCoding.COMPACT, chunks::add);
     int from = 0;
     while (from < all.rows().rows()) {
       int to = Math.min(all.rows().rows(), from + 1 + cuts.nextInt(60_000));
@@ -126,7 +127,7 @@ class ParallelChunkEncoderTest {
     var backwards = new ArrayList<VersionBatch>();
     backwards.add(Batches.slice(rows, 5, 10));
     backwards.add(Batches.slice(rows, 0, 5));
-    var tasks = new ParallelChunkEncoder(Runnable::run, chunk -> {});
+    var tasks = new ParallelChunkEncoder(Runnable::run, DecimalCoding.COMPACT, chunk -> {});
     backwards.forEach(tasks::add);
 
     assertThatThrownBy(tasks::finish)

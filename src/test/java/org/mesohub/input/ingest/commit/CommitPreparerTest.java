@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.commit;
 
+import org.mesohub.storage.segment.DecimalCoding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mesohub.input.ingest.IngestWorld.batch;
 
@@ -38,6 +39,7 @@ class CommitPreparerTest {
               world.pins,
               world::state,
               Runnable::run,
+              () -> DecimalCoding.COMPACT,
               () -> Map.of("1", "CC-BY-4.0"),
               () -> 0);
       PreparedCommit draft =

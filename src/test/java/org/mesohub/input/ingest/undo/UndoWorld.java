@@ -72,7 +72,7 @@ final class UndoWorld implements AutoCloseable {
   }
 
   private RunUpload upload() {
-    return new RunUpload(world, world.leases, world::state, Runnable::run);
+    return new RunUpload(world, world.leases, world::state);
   }
 
   Commits.Reverted revert(Commits.Revert request) {

@@ -29,7 +29,7 @@ class ChunkCorruptionTest {
   private static final int SEEDS = 40;
 
   /** Of a run that every build can afford. */
-  private static final int SEEDS_SHORT = 4;
+  private static final int SEEDS_SHORT = 6;
 
   private static byte[] mutate(byte[] bytes, Random random) {
     byte[] changed = bytes.clone();
@@ -56,7 +56,8 @@ class ChunkCorruptionTest {
   }
 
   private static List<VersionRows.Row> chunkRows(Random random, int seed) {
-    return VersionRows.random(random, 1 + random.nextInt(seed % 10 == 0 ? 1_500 : 120));
+    int rows = 1 + random.nextInt(seed % 10 == 0 ? 1_500 : 120);
+    return seed % 3 == 2 ? VersionRows.hourly(random, rows, 2) : VersionRows.random(random, rows);
   }
 
   @Test
