@@ -259,6 +259,21 @@ limits() {
   mesohub token create guest --rights read --expires 1min >fixture/expired.token
 }
 
+# Numbers with and without trailing zeros, and the extremes of their hours, in one chunk.
+decimals() {
+  awk 'BEGIN {
+    print "station,time,air_temperature[Cel],air_temperature_maximum[Cel]/3600s,air_temperature_minimum[Cel]/3600s"
+    for (hour = 0; hour < 24; hour++) {
+      value = hour * 7 % 24 / 2 - 3
+      low = hour == 0 || value < before ? value : before
+      high = hour == 0 || value > before ? value : before
+      printf "A,2024-02-01T%02d:00Z,%s,%s,%s\n", hour, hour == 0 ? "-3.00" : value, high, hour == 5 ? "" : low
+      before = value
+    }
+  }' >fixture/expected/decimals.csv
+  mesohub put fixture/expected/decimals.csv --network lab
+}
+
 # Also leaves a killed folder whose log, after its last snapshot, gives up a lost day and follows a peer's revert.
 lost() {
   local config='data: lost\ncluster: {id: main}\nfederation: {acceptDeletionsFrom: [peer]}' header='network,station,time,air_temperature[Cel]'
@@ -377,4 +392,5 @@ fi
 if commands | grep '^  deliver ' >/dev/null; then
   separate_backup deliveries
 fi
+separate_backup decimals
 pack

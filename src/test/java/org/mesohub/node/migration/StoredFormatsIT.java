@@ -488,6 +488,21 @@ class StoredFormatsIT {
     }
   }
 
+  @Test
+  void restored_decimals_keep_their_written_digits() throws IOException {
+    unpack("6df21c24");
+    try (var node = new NodeFixture(folder.resolve("empty"))) {
+      RecoveryRig.run(node, "restore", folder.resolve("decimals").toString()).succeeded();
+      node.restart();
+      assertThat(RecoveryRig.run(node, "get", "--raw", "-f", "csv").out().lines().skip(1))
+          .containsExactlyElementsOf(
+              Files.readAllLines(folder.resolve("expected/decimals.csv")).stream()
+                  .skip(1)
+                  .map(line -> "lab," + line.replace(":00Z", ":00:00Z"))
+                  .toList());
+    }
+  }
+
   /** The fixtures have 3, 22 and 5 mm in three hours, and a flag that reaches into the third. */
   @ParameterizedTest
   @CsvSource({"b49ba0b8, 3.0", "2c28c77e, 8.0"})
