@@ -1,5 +1,6 @@
 package org.mesohub.storage.scan;
 
+import org.mesohub.observation.TimeRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -26,10 +27,21 @@ public sealed interface ScanHint {
         || (this instanceof Best best && best.ranking().groups() != Ranking.Groups.STATION);
   }
 
-  /** This hint without its {@link Filtered#tests}. */
+  /** This hint without its {@link Filtered#tests} or {@link During#ranges}. */
   default ScanHint unfiltered() {
-    return this instanceof Filtered filtered ? filtered.rows() : this;
+    return switch (this) {
+      case Filtered filtered -> filtered.rows();
+      case During _ -> BY_STATION;
+      default -> this;
+    };
   }
+
+  /**
+   * As {@link #BY_STATION}, and only the rows of some times are needed.
+   *
+   * @param ranges ascending, and without overlap
+   */
+  record During(List<TimeRange> ranges) implements ScanHint {}
 
   /**
    * Only the rows that pass some tests are needed, as another hint describes them. A scan that uses

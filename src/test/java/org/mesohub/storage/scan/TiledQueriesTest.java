@@ -1,5 +1,6 @@
 package org.mesohub.storage.scan;
 
+import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -127,6 +128,36 @@ class TiledQueriesTest {
     }
     assertThat(tiles.reads).hasValueGreaterThan(1_000);
     assertThat(tiles.discarded).hasValue(0);
+  }
+
+  @Test
+  void aHintOfTimesLeavesOutOnlyOtherRows() throws IOException {
+    int leftOut = 0;
+    for (long seed = 0; seed < Seeds.count(6, 40); seed++) {
+      var world = new World(seed, 2 + (int) (seed % 9), 150, 60 * World.MINUTE);
+      QueryEngine engine = tiled(world);
+      tiles.build(world.state());
+      for (int i = 0; i < 10; i++) {
+        Query all = query(world).hinting(ScanHint.BY_STATION);
+        List<Sourced> expected = read(plain(world).open(world.state(), all), all);
+        var ranges = new ArrayList<TimeRange>();
+        world.state().days().keySet().stream()
+            .filter(day -> world.random.nextBoolean())
+            .map(day -> day.range().fromMicros() + world.random.nextInt(720) * World.MINUTE)
+            .forEach(from -> ranges.add(new TimeRange(from, from + 600 * World.MINUTE)));
+        Predicate<Sourced> isNeeded =
+            one -> ranges.stream().anyMatch(range -> range.contains(one.row.key().timeMicros()));
+
+        List<Sourced> rows =
+            read(engine.open(world.state(), all.hinting(new ScanHint.During(ranges))), all);
+
+        assertThat(rows.stream().filter(isNeeded))
+            .as("seed %d: %s", seed, all)
+            .isEqualTo(expected.stream().filter(isNeeded).toList());
+        leftOut += expected.size() - rows.size();
+      }
+    }
+    assertThat(leftOut).isPositive();
   }
 
   @Test

@@ -1,5 +1,9 @@
 package org.mesohub.http.wire.mesonet;
 
+import org.mesohub.http.wire.mesonet.StationFilter.Found;
+import org.mesohub.storage.scan.ScanHint;
+import java.util.List;
+import java.util.ArrayList;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.stream.IntStream;
@@ -44,14 +48,49 @@ record Climatology(int first, int last) implements Product {
 
   /** Its times in each year in which a station has rows. */
   Stream<TimeRange> ranges(Site site) {
-    int from = Times.at(site.firstMicros(), Times.UTC).getYear() - 1;
-    int to = Times.at(site.lastMicros(), Times.UTC).getYear();
+    return inYears(year(site.firstMicros()) - 1, year(site.lastMicros()))
+        .filter(range ->
+            site.rows() > 0 && range.overlapsClosed(site.firstMicros(), site.lastMicros()));
+  }
+
+  private static int year(long micros) {
+    return Times.at(micros, Times.UTC).getYear();
+  }
+
+  private Stream<TimeRange> inYears(int from, int to) {
     return IntStream.rangeClosed(from, to)
         .mapToObj(year ->
             new TimeRange(
-                time(year, first, 0), time(first <= last ? year : year + 1, last, Times.MINUTE)))
-        .filter(range ->
-            site.rows() > 0 && range.overlapsClosed(site.firstMicros(), site.lastMicros()));
+                time(year, first, 0), time(first <= last ? year : year + 1, last, Times.MINUTE)));
+  }
+
+  @Override
+  public double share() {
+    long micros =
+        inYears(2000, 2000).mapToLong(range -> range.toMicros() - range.fromMicros()).sum();
+    return Math.min(1, (micros + 2.0 * HighFrequencyReports.NEIGHBOUR_MICROS) / (365 * Times.DAY));
+  }
+
+  /** Leaves out the times between the seasons of the years in which the stations have rows. */
+  @Override
+  public ScanHint hint(List<Found> stations) {
+    List<Site> sites = stations.stream().map(Found::site).filter(site -> site.rows() > 0).toList();
+    int from = sites.stream().mapToInt(site -> year(site.firstMicros())).min().orElse(0);
+    int to = sites.stream().mapToInt(site -> year(site.lastMicros())).max().orElse(0);
+    long reach = HighFrequencyReports.NEIGHBOUR_MICROS;
+    List<TimeRange> seasons = inYears(from - 1, to + 1).toList();
+    var needed = new ArrayList<TimeRange>();
+    long start = TimeRange.TIME_MIN_MICROS;
+    for (int i = 1; i < seasons.size(); i++) {
+      long end = seasons.get(i - 1).toMicros() + reach;
+      long next = seasons.get(i).fromMicros() - reach;
+      if (start < end && end < next && next < TimeRange.TIME_END_MICROS) {
+        needed.add(new TimeRange(start, end));
+        start = next;
+      }
+    }
+    needed.add(new TimeRange(start, TimeRange.TIME_END_MICROS));
+    return new ScanHint.During(needed);
   }
 
   /** In a year without 29 February, every time of that day is the start of March. */

@@ -156,7 +156,7 @@ public final class MesonetPlan {
             && request.product() instanceof Product.Plain
             && request.options().minMax() == null;
     if (everything && each.isEmpty() && !request.isOrdered() && !looksBack(request)) {
-      return List.of(step(request, List.of(), found));
+      return List.of(step(request, List.of(), found, found));
     }
     var steps = new ArrayList<Step>();
     List<Group> groups = groups(request, found);
@@ -195,11 +195,11 @@ public final class MesonetPlan {
 
   /** Rows of several days are held by station anyway, so tiles need not restore their key order. */
   private static Rows step(
-      MesonetRequest request, List<StationSelector> stations, @Nullable List<Found> completes) {
+      MesonetRequest request, List<StationSelector> stations, List<Found> listed, @Nullable List<Found> completes) {
     Query query = request.query(of(request, stations));
     boolean isHeld = !request.isAnyAge() && !isOneDay(request.readRange()) && !query.history();
     return new Rows(
-        isHeld ? query.hinting(ScanHint.BY_STATION) : query, request.isAnyAge(), completes);
+        isHeld ? query.hinting(request.product().hint(listed)) : query, request.isAnyAge(), completes);
   }
 
   private static List<Rows> steps(
@@ -209,7 +209,7 @@ public final class MesonetPlan {
     if (each.isEmpty()) {
       List<StationSelector> stations = group.selectors(airport.negate());
       if (!stations.isEmpty()) {
-        steps.add(step(request, stations, null).within(request.readRange()));
+        steps.add(step(request, stations, group.stations, null).within(request.readRange()));
       }
     }
     for (Sensor.Wanted one : each) {
@@ -373,6 +373,6 @@ public final class MesonetPlan {
         request.isAnyAge()
             ? HighFrequencyReports.LOOKBACK_MICROS
             : range.toMicros() - range.fromMicros();
-    return site.rowsIn(span);
+    return (long) Math.ceil((double) site.rowsIn(span) * request.product().share());
   }
 }

@@ -88,7 +88,7 @@ record MinMax(int days, long nowMicros, String dayZone, String timeZone) impleme
   /** The station's member. Sensors keep the numbers that they have among the latest values. */
   String member(
       MesonetRequest request, Site site, Map<Sensor, List<Figures>> extremes, List<Sensor> latest) {
-    var times = new TimeText(request.times().pattern(), timeZone.equals("local"));
+    var times = TimeText.of(request.times().pattern(), timeZone.equals("local"));
     var taken = new HashSet<String>();
     latest.forEach(sensor -> taken.add(sensor.value()));
     return JsonText.member(

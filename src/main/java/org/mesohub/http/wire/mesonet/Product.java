@@ -1,5 +1,7 @@
 package org.mesohub.http.wire.mesonet;
 
+import org.mesohub.http.wire.mesonet.StationFilter.Found;
+import org.mesohub.storage.scan.ScanHint;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.util.List;
@@ -25,6 +27,16 @@ interface Product {
   /** The same after the range, where that takes less. */
   default long marginAfterMicros() {
     return marginMicros();
+  }
+
+  /** The share of the rows of its range that must be buffered. */
+  default double share() {
+    return 1;
+  }
+
+  /** What a read of several days need not return, for some stations. */
+  default ScanHint hint(List<Found> stations) {
+    return ScanHint.BY_STATION;
   }
 
   /**

@@ -20,18 +20,14 @@ import org.mesohub.storage.scan.InvalidQueryException;
  *
  * @param pattern empty for the usual form
  * @param local whether in the zone of the station
+ * @param needsEscapes whether JSON cannot have the text as it is
  */
-record TimeText(String pattern, boolean local) {
+record TimeText(String pattern, boolean local, boolean needsEscapes) {
+  /** The rarer fields. A formatter takes several times as long as writing digits. */
   private static final Map<Character, DateTimeFormatter> FIELDS =
       Map.ofEntries(
-          field('Y', "uuuu"),
           field('y', "uu"),
-          field('m', "MM"),
-          field('d', "dd"),
-          field('H', "HH"),
           field('I', "hh"),
-          field('M', "mm"),
-          field('S', "ss"),
           field('p', "a"),
           field('b', "MMM"),
           field('B', "MMMM"),
@@ -39,9 +35,7 @@ record TimeText(String pattern, boolean local) {
           field('A', "EEEE"),
           field('j', "DDD"),
           field('z', "xx"),
-          field('Z', "zzz"),
-          field('F', "uuuu-MM-dd"),
-          field('T', "HH:mm:ss"));
+          field('Z', "zzz"));
 
   /** Longest text for an instant: it stands beside every row. */
   private static final int LENGTH_MAX = 64;
@@ -60,8 +54,8 @@ record TimeText(String pattern, boolean local) {
   }
 
   static TimeText of(String pattern, boolean local) {
-    var text = new TimeText(pattern, local);
-    if (text.formatted(LONG).length() > LENGTH_MAX) {
+    var text = new TimeText(pattern, local, !JsonText.quote(pattern).equals('"' + pattern + '"'));
+    if (text.text(LONG.toEpochSecond() * 1_000_000, LONG.getZone()).length() > LENGTH_MAX) {
       throw new InvalidQueryException(
           "timeformat: times may take at most %d characters; shorten the format"
               .formatted(LENGTH_MAX));
@@ -71,12 +65,12 @@ record TimeText(String pattern, boolean local) {
 
   /** Appends an instant in quotes. */
   void append(ByteBuilder out, long micros, Site site) {
-    if (isIso()) {
-      out.append('"');
-      appendIso(out, micros, site);
-      out.append('"');
-    } else {
+    if (needsEscapes) {
       out.append(JsonText.quote(text(micros, site)));
+    } else {
+      out.append('"');
+      append(out, micros, zone(site, micros));
+      out.append('"');
     }
   }
 
@@ -128,36 +122,62 @@ record TimeText(String pattern, boolean local) {
   }
 
   String text(long micros, ZoneId zone) {
-    if (isIso()) {
-      var out = new ByteBuilder(Timestamps.BYTES_MAX);
-      appendIso(out, micros, zone);
-      return out.toString();
-    }
-    return formatted(Times.at(micros, zone));
+    var out = new ByteBuilder(Timestamps.BYTES_MAX);
+    append(out, micros, zone);
+    return out.toString();
   }
 
-  private String formatted(ZonedDateTime time) {
-    var text = new StringBuilder();
-    for (int i = 0; i < pattern.length(); i++) {
-      char c = pattern.charAt(i);
-      if (c != '%') {
-        text.append(c);
-        continue;
-      }
-      char field = ++i < pattern.length() ? pattern.charAt(i) : ' ';
-      DateTimeFormatter formatter = FIELDS.get(field);
-      if (field == 's') {
-        text.append(time.toEpochSecond());
-      } else if (field == '%') {
-        text.append('%');
-      } else if (formatter != null) {
-        formatter.formatTo(time, text);
+  private void append(ByteBuilder out, long micros, ZoneId zone) {
+    if (isIso()) {
+      appendIso(out, micros, zone);
+    } else {
+      appendFormatted(out, pattern, Times.at(micros, zone));
+    }
+  }
+
+  private static void appendFormatted(ByteBuilder out, String pattern, ZonedDateTime time) {
+    for (int at = 0; at < pattern.length(); ) {
+      int mark = pattern.indexOf('%', at);
+      if (mark == at) {
+        appendField(out, at + 1 < pattern.length() ? pattern.charAt(at + 1) : ' ', time);
+        at += 2;
       } else {
-        throw new InvalidQueryException(
-            "timeformat: %%%s is not known; use %%Y %%m %%d %%H %%M %%S, or %%s for seconds since 1970"
-                .formatted(field));
+        int end = mark < 0 ? pattern.length() : mark;
+        out.append(pattern.substring(at, end));
+        at = end;
       }
     }
-    return text.toString();
+  }
+
+  private static void appendField(ByteBuilder out, char field, ZonedDateTime time) {
+    switch (field) {
+      case 'Y' -> {
+        appendTwoDigits(out, time.getYear() / 100);
+        appendTwoDigits(out, time.getYear() % 100);
+      }
+      case 'm' -> appendTwoDigits(out, time.getMonthValue());
+      case 'd' -> appendTwoDigits(out, time.getDayOfMonth());
+      case 'H' -> appendTwoDigits(out, time.getHour());
+      case 'M' -> appendTwoDigits(out, time.getMinute());
+      case 'S' -> appendTwoDigits(out, time.getSecond());
+      case 'F' -> appendFormatted(out, "%Y-%m-%d", time);
+      case 'T' -> appendFormatted(out, "%H:%M:%S", time);
+      case 's' -> out.append(Long.toString(time.toEpochSecond()));
+      case '%' -> out.append('%');
+      default -> {
+        DateTimeFormatter formatter = FIELDS.get(field);
+        if (formatter == null) {
+          throw new InvalidQueryException(
+              "timeformat: %%%s is not known; use %%Y %%m %%d %%H %%M %%S, or %%s for seconds since 1970"
+                  .formatted(field));
+        }
+        out.append(formatter.format(time));
+      }
+    }
+  }
+
+  private static void appendTwoDigits(ByteBuilder out, int number) {
+    out.append((char) ('0' + number / 10));
+    out.append((char) ('0' + number % 10));
   }
 }

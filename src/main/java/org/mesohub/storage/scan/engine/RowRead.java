@@ -1,5 +1,8 @@
 package org.mesohub.storage.scan.engine;
 
+import org.mesohub.storage.scan.ScanHint;
+import org.mesohub.observation.TimeRange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -63,7 +66,10 @@ public final class RowRead {
       List<Column> columns = scans.caches().planColumns().of(at, query.selection());
       if (columns.size() <= CellLimits.RESULT_COLUMNS_MAX) {
         var plan = new QueryPlan(List.of(), columns);
-        return openSeries(series, query, renamed, scope, plan, scans.predicate(at, filtered, plan));
+        List<TimeRange> needed =
+            asked.hint() instanceof ScanHint.During some ? some.ranges() : List.of(scope.range());
+        RowPredicate predicate = scans.predicate(at, filtered, plan);
+        return openSeries(series, query, renamed, scope, needed, plan, predicate);
       }
     }
     QueryPlan plan = scans.countedPlan(at, scope);
@@ -106,6 +112,7 @@ public final class RowRead {
   /**
    * Starts a query that reads tiles.
    *
+   * @param needed the rows of other times may be left out
    * @param columns a plan with only the columns; chunks are planned later, for the days that lack
    *     tiles
    */
@@ -114,6 +121,7 @@ public final class RowRead {
       Query query,
       RenamedIds renamed,
       KeyScope scope,
+      List<TimeRange> needed,
       QueryPlan columns,
       RowPredicate predicate) {
     Shape shape =
@@ -128,8 +136,12 @@ public final class RowRead {
     long commit = Scans.commit(at, query.asOfCommit());
     AnswerHeader header = shape.header(commit);
     if (renamed.isEmpty()) {
-      List<ScanTask> tasks =
-          scans.seriesTasks(tiles, at, query, scope, columns, predicate, projection);
+      var tasks = new ArrayList<ScanTask>();
+      for (TimeRange range : needed) {
+        tasks.addAll(
+            scans.seriesTasks(
+                tiles, at, query, scope.within(range), columns, predicate, projection));
+      }
       return result(query, header, sums, scans.output(tasks, projection, sums));
     }
     BiFunction<RowPredicate, Projection, RenamedRead.Tiles> tileScans =

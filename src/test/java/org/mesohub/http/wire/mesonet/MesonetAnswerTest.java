@@ -1,5 +1,9 @@
 package org.mesohub.http.wire.mesonet;
 
+import static org.assertj.core.api.Assertions.fail;
+import org.mesohub.storage.scan.ScanHint;
+import org.mesohub.observation.station.Description;
+import org.mesohub.http.wire.Site;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mesohub.http.wire.mesonet.LatestValuesHeap.KEYS;
 import static org.mesohub.http.wire.mesonet.LatestValuesHeap.STATIONS;
@@ -117,6 +121,28 @@ class MesonetAnswerTest {
         if (row % 97 == 0) {
           assertThat(product.find(true, times, row, times.length)).isEqualTo(next);
         }
+      }
+    }
+  }
+
+  @Test
+  void theHintOfAClimatologyHasEveryRowThatItNeeds() {
+    long[] times = hours(5 * 366 * 24).toArray();
+    var site = new Site(KEYS.get(0), Description.NONE, times[9_000], times[30_000], 1, List.of());
+    int[] bounds = {1_01_0000, 1_31_2355, 2_29_0000, 3_01_0005, 12_31_2355};
+    for (int first : bounds) {
+      for (int last : bounds) {
+        var product = new Climatology(first, last);
+        var hint = (ScanHint.During) product.hint(List.of(new StationFilter.Found(site, 0)));
+        for (int row = 0; row < times.length; row++) {
+          long time = times[row];
+          long ranges = hint.ranges().stream().filter(one -> one.contains(time)).count();
+          boolean isNeeded = product.find(true, times, row, row + 1) == row;
+          if (ranges > 1 || (isNeeded && ranges == 0)) {
+            fail("%d to %d: row %d is in %d ranges", first, last, row, ranges);
+          }
+        }
+        assertThat(hint.ranges()).hasSizeGreaterThan(first == last ? 3 : 0);
       }
     }
   }

@@ -7,23 +7,32 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Random;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.mesohub.observation.TimeRange;
+import org.mesohub.format.ByteBuilder;
+import org.mesohub.http.wire.Site;
+import org.mesohub.observation.StationKey;
 
 class TimeTextTest {
   @Test
-  void localTimesAreThoseOfTheStandardFormatter() {
-    var standard = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssxx", Locale.ROOT);
-    var random = new Random(0);
-    for (String zone : new TreeSet<>(ZoneId.getAvailableZoneIds())) {
-      for (int i = 0; i < 5; i++) {
-        long micros = random.nextLong(TimeRange.TIME_MIN_MICROS, TimeRange.TIME_END_MICROS);
-        Instant time = Instant.ofEpochSecond(Math.floorDiv(micros, 1_000_000));
+  void aPatternGivesTheTextOfAFormatter() {
+    var zone = ZoneId.of("America/Denver");
+    TimeText text = TimeText.of("%Y%m%d%H%M%S ü %F %T %b %j 5%%", true);
+    var plain =
+        DateTimeFormatter.ofPattern(
+            "uuuuMMddHHmmss ü uuuu-MM-dd HH:mm:ss MMM DDD 5%", Locale.ENGLISH);
 
-        assertThat(TimeText.of("", true).text(micros, ZoneId.of(zone)))
-            .isEqualTo(standard.format(time.atZone(ZoneId.of(zone))));
-      }
-    }
+    new Random(1)
+        .longs(2_000, -5_000_000_000L, 7_000_000_000L)
+        .forEach(second ->
+            assertThat(text.text(second * 1_000_000, zone))
+                .isEqualTo(plain.format(Instant.ofEpochSecond(second).atZone(zone))));
+  }
+
+  @Test
+  void theQuotesOfAPatternAreEscaped() {
+    var out = new ByteBuilder(16);
+    TimeText.of("%H\"%M\\", false).append(out, 60_000_000, Site.of(new StationKey("1", "A")));
+
+    assertThat(out).hasToString("\"00\\\"01\\\\\"");
   }
 }
