@@ -119,7 +119,6 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   private static final long WARNINGS_INTERVAL_MS = 1_000;
   private static final long LEADERSHIP_INTERVAL_MS = 500;
-  private static final long COPIES_INTERVAL_MS = 200;
 
   /** Interval between checks of whether peers still hold this cluster's overflow rows. */
   private static final long PRUNE_INTERVAL_MS = 60_000;
@@ -285,8 +284,6 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
             guards);
     peers.set(connections);
     keeper.set(new RouteKeeper(vertx, settings, connections, quietAfter));
-    vertx.setPeriodic(
-        1, NetworkOwners.REFRESH_MS, timer -> vertx.executeBlocking(owners()::refresh));
     barrier.set(new DigestBarrier(vertx, context, settings, connections, digestTimeout));
     confirmed.set(new ConfirmedReads(vertx, workers, started(barrier)));
     vertx.setPeriodic(WARNINGS_INTERVAL_MS, timer -> updateWarnings());
@@ -299,16 +296,17 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         });
     vertx.setPeriodic(
         PRUNE_INTERVAL_MS, timer -> workers.executeBlocking(this::pruneOverflowLocations));
-    ResultWarnings.repeat(
-        vertx,
-        COPIES_INTERVAL_MS,
-        () -> vertx.executeBlocking(() -> guards.update(trackers()), false));
-    ResultWarnings.repeat(
-        vertx,
-        COPIES_INTERVAL_MS,
-        () -> vertx.executeBlocking(() -> sentCopies.compare(local), false));
     return applyPeers(connections, settings.peers())
-        .andThen(applied -> resultWarnings.start(vertx, local));
+        .andThen(applied -> {
+          resultWarnings.start(vertx, local);
+          new PeerChores(vertx, this::hasPeers, () -> commits.now().commit())
+              .start(
+                  List.of(
+                      owners()::refresh,
+                      () -> guards.update(trackers()),
+                      () -> sentCopies.compare(local),
+                      resultWarnings::updateCopies));
+        });
   }
 
   private void updateWarnings() {

@@ -51,7 +51,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ResultWarnings {
   private static final Logger LOG = LoggerFactory.getLogger(ResultWarnings.class);
-  private static final long COPIES_INTERVAL_MS = 200;
   private static final long STATIONS_INTERVAL_MS = 2_000;
 
   /** A comparison is followed by one idle interval for this many stations. */
@@ -85,7 +84,6 @@ final class ResultWarnings {
   /** Call it on the verticle's context, whose timers end with it. */
   void start(Vertx vertx, NodeApi local) {
     findFrozen();
-    repeat(vertx, COPIES_INTERVAL_MS, () -> vertx.executeBlocking(this::updateCopies, false));
     repeat(
         vertx,
         STATIONS_INTERVAL_MS,
@@ -99,14 +97,14 @@ final class ResultWarnings {
   }
 
   /** Runs a task periodically, but never twice at once. */
-  static void repeat(Vertx vertx, long intervalMs, Supplier<Future<?>> task) {
+  private static void repeat(Vertx vertx, long intervalMs, Supplier<Future<?>> task) {
     var running = new AtomicReference<Future<?>>(Future.succeededFuture());
     vertx.setPeriodic(
         intervalMs,
         timer -> {
           if (Objects.requireNonNull(running.get()).isComplete()) {
             running.set(
-                task.get().onFailure(e -> LOG.debug("a check of copies or positions failed", e)));
+                task.get().onFailure(e -> LOG.debug("a check of positions failed", e)));
           }
         });
   }
@@ -120,7 +118,8 @@ final class ResultWarnings {
     }
   }
 
-  private @Nullable Void updateCopies() {
+  /** Blocks. */
+  @Nullable Void updateCopies() {
     findFrozen();
     ledger.update(federation.trackers());
     return null;

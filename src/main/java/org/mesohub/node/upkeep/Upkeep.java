@@ -1,5 +1,6 @@
 package org.mesohub.node.upkeep;
 
+import org.mesohub.support.concurrent.PollPace;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -198,17 +199,20 @@ public final class Upkeep implements AutoCloseable {
 
   /** Starts looking by itself. */
   public void start() {
-    thread.scheduleWithFixedDelay(this::lookIfDue, PERIOD_MS, HURRIED_MS, TimeUnit.MILLISECONDS);
+    new PollPace(HURRIED_MS).repeat(thread, PERIOD_MS, this::lookIfDue);
     tokens.start();
   }
 
-  private void lookIfDue() {
+  /** Returns whether there were commits since the last look. */
+  private boolean lookIfDue() {
+    boolean hasCommits = attempt(() -> catalogue.state().commit() != commitSeen);
     boolean hurries =
         attempt(() -> catalogue.state().commit() - commitSeen >= policy.runsBusy() / 2);
     if (hurries || System.nanoTime() - lookedNanos >= PERIOD_MS * 1_000_000) {
       look();
       lookedNanos = System.nanoTime();
     }
+    return hasCommits;
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.mesohub.node.warmup;
 
+import org.mesohub.support.concurrent.PollPace;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -169,8 +170,9 @@ public final class ReadWarmup implements AutoCloseable {
   }
 
   private void awaitIdle(BooleanSupplier ready) throws InterruptedException {
+    var pace = new PollPace(POLL_MS);
     while (!(host.available.getAsBoolean() && isQuiet() && ready.getAsBoolean())) {
-      Thread.sleep(POLL_MS);
+      Thread.sleep(pace.after(System.nanoTime() - quietFromNanos < 0));
     }
   }
 

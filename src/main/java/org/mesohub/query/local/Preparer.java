@@ -1,5 +1,6 @@
 package org.mesohub.query.local;
 
+import org.mesohub.support.concurrent.PollPace;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -101,9 +102,8 @@ public final class Preparer implements AutoCloseable {
     steps.add(step);
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // the task handles its failures
   public void start() {
-    thread.scheduleWithFixedDelay(this::poll, 0, TICK_MS, TimeUnit.MILLISECONDS);
+    new PollPace(TICK_MS).repeat(thread, 0, this::poll);
   }
 
   /** The number of steps with work left. Positive as soon as a commit has made some. */
@@ -112,18 +112,18 @@ public final class Preparer implements AutoCloseable {
     return (int) steps.stream().filter(step -> !isFailed(step) && step.isDue(at)).count();
   }
 
-  private void poll() {
+  /** Returns whether rows have changed, queries run or work is left. */
+  private boolean poll() {
     long epoch = catalogue.get().runsEpoch();
-    if (!isLoading()
-        && epoch == idleEpoch
-        && nanos.getAsLong() - idleSinceNanos < IDLE_PAUSE.toNanos()
-        && !activity.queriesRun.getAsBoolean()) {
-      return;
+    boolean isActive = isLoading() || epoch != idleEpoch || activity.queriesRun.getAsBoolean();
+    if (!isActive && nanos.getAsLong() - idleSinceNanos < IDLE_PAUSE.toNanos()) {
+      return false;
     }
     hasWork = false;
     tick();
     idleEpoch = hasWork ? -1 : epoch;
     idleSinceNanos = nanos.getAsLong();
+    return isActive || hasWork;
   }
 
   /** Gives each step a turn. */

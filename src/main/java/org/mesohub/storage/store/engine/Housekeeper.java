@@ -1,5 +1,6 @@
 package org.mesohub.storage.store.engine;
 
+import org.mesohub.support.concurrent.PollPace;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +43,9 @@ public final class Housekeeper implements AutoCloseable {
 
   private void run() {
     try {
-      while (!closing.await(PERIOD.toNanos(), TimeUnit.NANOSECONDS) && !store.isClosed()) {
+      var pace = new PollPace(PERIOD.toMillis());
+      while (!closing.await(pace.after(quietPeriods == 0), TimeUnit.MILLISECONDS)
+          && !store.isClosed()) {
         pass();
       }
     } catch (InterruptedException e) {
