@@ -81,7 +81,7 @@ abstract class PeriodOptions {
       names = "--zone",
       paramLabel = "ZONE",
       description =
-          "Time zone of --from, --to and the times shown: UTC, America/Denver, -07:00, or station for its own. The default is station for the period of a flag, an adjustment, an estimate, a shift, an approval or a dismissal, and otherwise UTC.")
+          "Time zone of --from, --to and the times shown: UTC, America/Denver, -07:00, or station for its own. The default is station for the period of a flag, an adjustment, an estimate, a shift, an approval or a dismissal, and for the rows of one station that are set aside; otherwise UTC.")
   String zone = "";
 
   abstract @Nullable String from();

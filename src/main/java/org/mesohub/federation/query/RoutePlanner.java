@@ -191,7 +191,7 @@ public record RoutePlanner(
 
   /**
    * The running peers that may have station records of a selected network without rows. A peer
-   * announces such a network only if it is shared by name.
+   * announces such a network only if it is shared by name, so a configured peer may always have one.
    */
   public Set<PeerTracker> mayDescribe(Selection selection, List<PeerTracker> peers) {
     SortedSet<String> named = Forwarder.networks(selection);
@@ -211,7 +211,8 @@ public record RoutePlanner(
         .filter(peer ->
             named != null
                 ? !empty.isEmpty()
-                : peer.announced().stream().anyMatch(one -> empty.contains(one.network()))
+                : peer.peer().joint() == null
+                    || peer.announced().stream().anyMatch(one -> empty.contains(one.network()))
                     || peer.view().digests().stream().anyMatch(one -> one.networks().isEmpty()))
         .collect(Collectors.toSet());
   }

@@ -89,6 +89,11 @@ public final class StationDirectory {
   private volatile @Nullable Listing last;
   private volatile long listBytes;
 
+  /** Those of the state that was listed last. Finding them takes a pass over all days. */
+  private volatile @Nullable Spelled spelled;
+
+  private record Spelled(long commit, long runsEpoch, NetworkSpellings networks) {}
+
   /**
    * Lists of networks or boxes, which concurrent requests share while one of them holds the list.
    */
@@ -395,6 +400,15 @@ public final class StationDirectory {
         });
   }
 
+  private NetworkSpellings spellings(CatalogueState state) {
+    Spelled known = spelled;
+    if (known == null || known.commit != state.commit() || known.runsEpoch != state.runsEpoch()) {
+      known = new Spelled(state.commit(), state.runsEpoch(), NetworkSpellings.ofRows(state));
+      spelled = known;
+    }
+    return known.networks;
+  }
+
   private List<StationInfo> read(
       CatalogueState state,
       long commit,
@@ -404,12 +418,12 @@ public final class StationDirectory {
     DescribedStations described = commit < state.edits().commit() ? latest.asOf(commit) : latest;
     long now = StationRegister.now(state);
     StationSettings added = settings.get();
-    NetworkSpellings rows = NetworkSpellings.ofRows(state);
+    NetworkSpellings rows = spellings(state);
     // Rows in any spelling decide whether a described station has rows.
 
-    Selection spelled =
+    Selection inAnyCase =
         respelled(selection, name -> Stream.concat(Stream.of(name), rows.of(name).stream()));
-    Map<StationKey, StationSummary> seen = stored.byCurrentId(state, commit, spelled, unreadable);
+    Map<StationKey, StationSummary> seen = stored.byCurrentId(state, commit, inAnyCase, unreadable);
     // A name without rows of its own stands for its other spellings.
     Selection meant =
         described.withAllIds(

@@ -1,5 +1,6 @@
 package org.mesohub.node.federation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -117,6 +118,21 @@ class CompleteAnswersIT {
         .anyMatch(peer -> peer.getState() == PeerOutcome.State.UNREACHABLE);
     assertThat(asked("a", ALL.toBuilder().setLimit(1).build()))
         .anyMatch(peer -> peer.getState() == PeerOutcome.State.UNREACHABLE);
+  }
+
+  @Test
+  void a_network_without_rows_is_listed_beside_the_copied_ones_of_its_peer() throws Exception {
+    clusters.start("a", "");
+    clusters.start("b", "", clusters.peer("a", "pull: {networks: ['1'], every: 1s}"));
+    put("a", "1", "COPIED", 0, "1.0");
+    clusters
+        .at("a")
+        .put("network,station,name,latitude,longitude\nplanned,MAST,Old mill,50,4\n".getBytes(UTF_8));
+    clusters.settle();
+    NodeFixture.eventually("a mirror asks nobody", () -> assertThat(asked("b", ALL)).hasSize(0));
+
+    assertThat(RecoveryRig.run(clusters.at("b"), "stations", "-f", "csv").succeeded().out())
+        .contains("COPIED", "Old mill");
   }
 
   @ParameterizedTest

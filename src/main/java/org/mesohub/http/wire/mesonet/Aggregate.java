@@ -44,8 +44,9 @@ interface Aggregate {
     /** Its part within some times; none if they do not overlap. */
     Stream<Span> within(TimeRange times) {
       TimeRange part = range.intersect(times);
-      TimeRange dates = RequestZone.widest(from, to, 0);
-      return part.intersect(zone.equals(UTC) && !from.isEmpty() ? utcDates() : dates).isEmpty()
+      TimeRange dates =
+          zone.equals(UTC) && !from.isEmpty() ? utcDates() : RequestZone.widest(from, to, 0);
+      return part.intersect(dates).isEmpty()
           ? Stream.empty()
           : Stream.of(new Span(window, part, from, to, every, zone, dayStarts));
     }

@@ -135,14 +135,15 @@ record PrecipitationSeries(TimeRange range) implements Product {
       Column column = columns.get(kind);
       ColumnVector stored = inputs.vector(kind, Checks.Check.SOURCE.bit);
       var rules = new HashMap<String, GaugeRules>();
-      for (int row = 0; !Reports.isCounter(column) && row < series.rows; row++) {
+      int rows = Reports.isCounter(column) ? 0 : series.rows;
+      for (int row = 0; row < rows; row++) {
         long time = series.time[row];
         if (kinds.get(kind).isPresent(row)) {
           continue;
         }
         if (stored.isPresent(row)) {
           bad.add(kind, time, stored.doubleAt(row));
-        } else if (rules
+        } else if (!inputs.gaugeRules.isEmpty() && rules
             .computeIfAbsent(inputs.gaugeRulesAt(time), cell -> new GaugeRules(cell, column))
             .isBad(time)) {
           bad.add(kind, time, Double.NaN);
