@@ -103,8 +103,7 @@ final class ResultWarnings {
         intervalMs,
         timer -> {
           if (Objects.requireNonNull(running.get()).isComplete()) {
-            running.set(
-                task.get().onFailure(e -> LOG.debug("a check of positions failed", e)));
+            running.set(task.get().onFailure(e -> LOG.debug("a check of positions failed", e)));
           }
         });
   }

@@ -26,7 +26,6 @@ public final class NetworkOwners {
   /** Bounds the cache, since clients choose the names. */
   private static final int CACHED_MAX = 10_000;
 
-
   /** How long the response to a write waits for a {@link #refresh}. */
   public static final long REFRESH_TIMEOUT_MS = 2_000;
 

@@ -191,7 +191,8 @@ public record RoutePlanner(
 
   /**
    * The running peers that may have station records of a selected network without rows. A peer
-   * announces such a network only if it is shared by name, so a configured peer may always have one.
+   * announces such a network only if it is shared by name, so a configured peer may always have
+   * one.
    */
   public Set<PeerTracker> mayDescribe(Selection selection, List<PeerTracker> peers) {
     SortedSet<String> named = Forwarder.networks(selection);

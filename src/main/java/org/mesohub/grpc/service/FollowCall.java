@@ -1,6 +1,5 @@
 package org.mesohub.grpc.service;
 
-import org.mesohub.storage.scan.Quality;
 import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.Future;
@@ -24,6 +23,7 @@ import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.query.question.StoredNames;
 import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
 
 /**
@@ -79,7 +79,8 @@ final class FollowCall {
               .formatted(followers.taken(), WebGuard.LISTENERS_MAX));
     }
     call.cleanup(() -> followers.give(caller, 1));
-    var follow = new FollowCall(call, reader.follow(call.vertx(), query, afterCommit), query.quality());
+    var follow =
+        new FollowCall(call, reader.follow(call.vertx(), query, afterCommit), query.quality());
     call.cleanup(follow::close);
     Outbound.pumpLater(call, follow::next);
     return follow;

@@ -121,7 +121,8 @@ public final class ObservationReads {
     // It may refuse the request, so it precedes the read, which pins a snapshot.
     Explanation why =
         request.hasExplain() ? new Explanation(answerer, rows, request.getExplain()) : null;
-    Form.Kind form = QueryResponseEncoder.kind(request.getArrow(), question.query(), context.notices());
+    Form.Kind form =
+        QueryResponseEncoder.kind(request.getArrow(), question.query(), context.notices());
     respond(call, answerer.latest(question).map(context::shared), form, why);
   }
 

@@ -1,7 +1,5 @@
 package org.mesohub.grpc.service;
 
-import org.mesohub.storage.scan.Query;
-import org.mesohub.storage.scan.Quality;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Future;
@@ -26,6 +24,8 @@ import org.mesohub.query.cache.Form;
 import org.mesohub.query.context.Notices;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.HistoryColumns;
+import org.mesohub.storage.scan.Quality;
+import org.mesohub.storage.scan.Query;
 
 /** Encodes a result as {@code mesohub.v1.QueryResponse} messages: a header, batches, an end. */
 final class QueryResponseEncoder implements Form {

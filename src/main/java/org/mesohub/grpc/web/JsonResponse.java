@@ -5,7 +5,6 @@ import static org.mesohub.grpc.wire.GrpcDeframer.PREFIX_BYTES;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;

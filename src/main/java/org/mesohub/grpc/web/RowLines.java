@@ -1,26 +1,19 @@
 package org.mesohub.grpc.web;
 
-import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Message;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.NdjsonWriter;
-import org.mesohub.format.RowStyle;
 import org.mesohub.grpc.AnswerMessage;
 import org.mesohub.grpc.BatchCodec;
-import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Provenance;
-import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.storage.scan.HistoryColumns;
 

@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest;
 
-import org.mesohub.storage.segment.DecimalCoding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -22,6 +21,7 @@ import org.mesohub.input.ingest.commit.PutGroupCommit;
 import org.mesohub.input.ingest.commit.PutInfo;
 import org.mesohub.input.ingest.commit.PutJob;
 import org.mesohub.storage.catalog.Snapshots;
+import org.mesohub.storage.segment.DecimalCoding;
 import org.mesohub.support.concurrent.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest;
 
-import org.mesohub.storage.segment.DecimalCoding;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -108,6 +107,7 @@ import org.mesohub.storage.catalog.NameRegisters;
 import org.mesohub.storage.catalog.Snapshots;
 import org.mesohub.storage.scan.QueryEngine;
 import org.mesohub.storage.scan.StoredVersions;
+import org.mesohub.storage.segment.DecimalCoding;
 import org.mesohub.storage.segment.Origin;
 import org.mesohub.storage.segment.Sorter;
 import org.mesohub.storage.segment.VersionBatch;
@@ -253,7 +253,8 @@ public final class Ingest implements AutoCloseable {
     this.puts =
         new PutQueue(
             committer, this::prepareEarly, spilledPreparers, settings.limits.waitingPutsMax());
-    Supplier<RunUpload> uploads = () -> new RunUpload(store, leases, catalogue::state, encoders, decimalCoding());
+    Supplier<RunUpload> uploads =
+        () -> new RunUpload(store, leases, catalogue::state, encoders, decimalCoding());
     this.reverter = new Reverter(catalogue, engine, pins, uploads, committer, space);
     var cleanup = new SourceCleanup(catalogue, engine, pins, uploads);
     this.replacing =

@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest;
 
-import org.mesohub.storage.segment.DecimalCoding;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SortedMap;
@@ -22,6 +21,7 @@ import org.mesohub.storage.catalog.StationPages;
 import org.mesohub.storage.scan.QueryEngine;
 import org.mesohub.storage.scan.StoredVersions;
 import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.segment.DecimalCoding;
 import org.mesohub.storage.segment.Origin;
 import org.mesohub.storage.segment.PutChanges;
 import org.mesohub.storage.segment.PutCounts;

@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest;
 
-import org.mesohub.storage.segment.DecimalCoding;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,6 +21,7 @@ import org.mesohub.storage.catalog.StoredObject;
 import org.mesohub.storage.segment.ChunkEncoder;
 import org.mesohub.storage.segment.ChunkId;
 import org.mesohub.storage.segment.ChunkSummary;
+import org.mesohub.storage.segment.DecimalCoding;
 import org.mesohub.storage.segment.EncodedChunk;
 import org.mesohub.storage.segment.Manifest;
 import org.mesohub.storage.segment.Sorter;
@@ -137,10 +137,13 @@ public final class RunUpload {
   public List<StoredObject> addAside(VersionBatch versions, long timeMicros) {
     var objects = new ArrayList<StoredObject>();
     var aside =
-        new ChunkEncoder(chunk -> {
-          enqueue(chunk);
-          objects.add(AsideObjects.of(chunk, timeMicros));
-        }, 0, DecimalCoding.AS_WRITTEN);
+        new ChunkEncoder(
+            chunk -> {
+              enqueue(chunk);
+              objects.add(AsideObjects.of(chunk, timeMicros));
+            },
+            0,
+            DecimalCoding.AS_WRITTEN);
     aside.add(Sorter.sort(versions));
     aside.finish();
     return objects;

@@ -57,8 +57,7 @@ public final class ObjectIndexKeeper {
 
   /** Makes an index of all changes; gives whether there is room for more of them now. */
   synchronized boolean fold() {
-    var upload =
-        new RunUpload(parts.reserve(), parts.leases(), parts.catalogue()::state);
+    var upload = new RunUpload(parts.reserve(), parts.leases(), parts.catalogue()::state);
     return Leases.releaseAfter(() -> fold(upload), upload::release);
   }
 

@@ -253,8 +253,7 @@ final class UploadRecord {
    * state in which all that it names is stored and held.
    */
   private @Nullable Applied settle(List<Block> blocks, Entries entries) {
-    var upload =
-        new RunUpload(parts.store(), parts.leases(), parts.catalogue()::state);
+    var upload = new RunUpload(parts.store(), parts.leases(), parts.catalogue()::state);
     return Leases.releaseAfter(() -> propose(blocks, entries, upload), upload::release);
   }
 

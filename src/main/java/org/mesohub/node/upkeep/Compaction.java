@@ -27,7 +27,6 @@ import org.mesohub.storage.segment.ChunkLimits;
 import org.mesohub.storage.segment.RowKey;
 import org.mesohub.storage.segment.VersionBatch;
 import org.mesohub.storage.segment.VersionCursor;
-import org.mesohub.storage.store.ChunkStore;
 import org.mesohub.support.heap.HeapPlan;
 import org.mesohub.support.heap.HeapPool;
 import org.slf4j.Logger;

@@ -1,6 +1,5 @@
 package org.mesohub.node.upkeep;
 
-import org.mesohub.support.concurrent.PollPace;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -44,6 +43,7 @@ import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.store.ChunkStore;
 import org.mesohub.storage.store.StoreException;
 import org.mesohub.support.concurrent.Optimistic;
+import org.mesohub.support.concurrent.PollPace;
 import org.mesohub.support.concurrent.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -164,7 +164,10 @@ public final class Upkeep implements AutoCloseable {
     this.engine = engine;
     this.pins = pins;
     this.committer = committer;
-    this.uploads = () -> new RunUpload(store, leases, catalogue::state, Runnable::run, committer.decimalCoding());
+    this.uploads =
+        () ->
+            new RunUpload(
+                store, leases, catalogue::state, Runnable::run, committer.decimalCoding());
     this.chunks = chunks;
     this.store = store;
     this.candidates = new CoalescingCandidates(chunks);

@@ -1,6 +1,5 @@
 package org.mesohub.node.warmup;
 
-import org.mesohub.support.concurrent.PollPace;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -16,6 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.mesohub.observation.Day;
 import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.support.concurrent.PollPace;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,5 @@
 package org.mesohub.query.local;
 
-import org.mesohub.support.concurrent.PollPace;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.support.concurrent.PollPace;
 import org.mesohub.support.concurrent.Threads;
 import org.mesohub.support.heap.HeapPlan;
 import org.slf4j.Logger;

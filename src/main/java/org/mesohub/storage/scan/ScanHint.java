@@ -1,11 +1,11 @@
 package org.mesohub.storage.scan;
 
-import org.mesohub.observation.TimeRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.storage.scan.aggregate.TimeKey;
 

@@ -1,8 +1,7 @@
 package org.mesohub.storage.segment;
 
-import org.mesohub.observation.station.Change;
-
 import org.mesohub.observation.Meanings;
+import org.mesohub.observation.station.Change;
 
 /**
  * Where a row version comes from and when it was committed. Local commit order decides between

@@ -1,8 +1,5 @@
 package org.mesohub.storage.segment;
 
-import org.mesohub.observation.station.Change;
-import org.mesohub.observation.Day;
-import org.mesohub.observation.CellState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -14,9 +11,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.station.Change;
 import org.mesohub.storage.segment.merge.SupersedingColumns;
 
 /**

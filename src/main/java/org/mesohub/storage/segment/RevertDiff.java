@@ -18,7 +18,8 @@ import org.mesohub.storage.segment.vector.KeyGroups;
  * Computes what a revert must hide and write. A list of tombstones defines a view of the stored
  * versions. The <i>logical</i> view has the puts and deletions that are not reverted, and none of
  * the versions that reverts wrote. The <i>physical</i> view is what readers see. Both must fold to
- * the same rows, but for the missing cells that reverts have left to estimates. Batches have complete keys, all columns and resolved origins. For one thread.
+ * the same rows, but for the missing cells that reverts have left to estimates. Batches have
+ * complete keys, all columns and resolved origins. For one thread.
  */
 public final class RevertDiff {
   /**

@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest;
 
-import org.mesohub.storage.segment.DecimalCoding;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,6 +41,7 @@ import org.mesohub.storage.scan.ChunkSource;
 import org.mesohub.storage.scan.QueryEngine;
 import org.mesohub.storage.segment.Chunk;
 import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.segment.DecimalCoding;
 import org.mesohub.storage.segment.Manifest;
 import org.mesohub.storage.segment.Origin;
 import org.mesohub.storage.segment.Withdrawals;
@@ -101,7 +101,15 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
     engine = new QueryEngine(chunks);
     drafter =
         new CommitPreparer(
-            engine, this, leases, pins, machine::state, Runnable::run, () -> DecimalCoding.COMPACT, Map::of, () -> NOON);
+            engine,
+            this,
+            leases,
+            pins,
+            machine::state,
+            Runnable::run,
+            () -> DecimalCoding.COMPACT,
+            Map::of,
+            () -> NOON);
     committer =
         new Committer(
             new PutGroupCommit(catalogue, drafter, pins, this, () -> shortage, () -> 0), 4_096);

@@ -132,7 +132,9 @@ class EstimatesIT {
     cli.ok(table.formatted("first"), "time," + AIR + "\n2024-06-01T11:00Z,9\n");
     cli.ok(
         table.formatted("wrong"),
-        "time," + AIR + ",relative_humidity[%]\n2024-06-02T12:00Z,10,50\n2024-06-02T13:00Z,11,51\n");
+        "time,"
+            + AIR
+            + ",relative_humidity[%]\n2024-06-02T12:00Z,10,50\n2024-06-02T13:00Z,11,51\n");
     estimate("undone/A", "temp", "2024-06-02T12:00Z", "20Cel");
     String second = "get -f csv -s undone/A --from=2024-06-02";
     String before = cli.ok(second + " --raw");
@@ -155,7 +157,8 @@ class EstimatesIT {
         "date,air_temperature_maximum[Cel]\n2024-06-01,21\n2024-06-02,22\n2024-06-03,23\n");
     estimate("dated/A", "tmax", "2024-06-02", "25Cel");
     cli.ok("revert --source=dates --yes");
-    assertThat(days("dated/A", "air_temperature.max", "max")).containsExactly("NaN", "25.0E", "NaN");
+    assertThat(days("dated/A", "air_temperature.max", "max"))
+        .containsExactly("NaN", "25.0E", "NaN");
   }
 
   @Test

@@ -1,10 +1,5 @@
 package org.mesohub.node.data;
 
-import org.mesohub.proto.v1.ObservationServiceGrpcClient;
-import org.mesohub.proto.v1.PutRequest;
-import org.mesohub.proto.v1.PutHeader;
-import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.proto.v1.QueryResponse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -28,7 +23,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.PutHeader;
+import org.mesohub.proto.v1.PutRequest;
 import org.mesohub.proto.v1.PutResponse;
+import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.QueryResponse;
 
 /**
  * What a node writes changes nothing in its own store. Unless it has removed values, it gives the

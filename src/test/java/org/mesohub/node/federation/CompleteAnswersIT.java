@@ -127,7 +127,9 @@ class CompleteAnswersIT {
     put("a", "1", "COPIED", 0, "1.0");
     clusters
         .at("a")
-        .put("network,station,name,latitude,longitude\nplanned,MAST,Old mill,50,4\n".getBytes(UTF_8));
+        .put(
+            "network,station,name,latitude,longitude\nplanned,MAST,Old mill,50,4\n"
+                .getBytes(UTF_8));
     clusters.settle();
     NodeFixture.eventually("a mirror asks nobody", () -> assertThat(asked("b", ALL)).hasSize(0));
 

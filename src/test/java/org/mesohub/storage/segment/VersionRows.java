@@ -1,12 +1,12 @@
 package org.mesohub.storage.segment;
 
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;

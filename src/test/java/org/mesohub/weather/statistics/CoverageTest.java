@@ -1,9 +1,9 @@
 package org.mesohub.weather.statistics;
 
-import java.time.LocalDate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -166,7 +166,8 @@ class CoverageTest {
       String totals = "var=precipitation&stat=sum&from=%s&to=%s";
       var first = LocalDate.of(2020, 3, 1);
       assertThat(
-              first.datesUntil(first.plusDays(28))
+              first
+                  .datesUntil(first.plusDays(28))
                   .flatMap(day -> data.lines(totals.formatted(day, day.plusDays(1))).stream()))
           .as("seed %d", seed)
           .containsExactlyElementsOf(data.lines(totals.formatted(first, first.plusDays(28))));

@@ -1,17 +1,17 @@
 package org.mesohub.http.wire.mesonet;
 
-import org.mesohub.http.wire.mesonet.StationFilter.Found;
-import org.mesohub.storage.scan.ScanHint;
-import java.util.List;
-import java.util.ArrayList;
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.mesohub.http.wire.Params;
 import org.mesohub.http.wire.Site;
+import org.mesohub.http.wire.mesonet.StationFilter.Found;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.weather.statistics.AmountNotices;
 

@@ -195,11 +195,16 @@ public final class MesonetPlan {
 
   /** Rows of several days are held by station anyway, so tiles need not restore their key order. */
   private static Rows step(
-      MesonetRequest request, List<StationSelector> stations, List<Found> listed, @Nullable List<Found> completes) {
+      MesonetRequest request,
+      List<StationSelector> stations,
+      List<Found> listed,
+      @Nullable List<Found> completes) {
     Query query = request.query(of(request, stations));
     boolean isHeld = !request.isAnyAge() && !isOneDay(request.readRange()) && !query.history();
     return new Rows(
-        isHeld ? query.hinting(request.product().hint(listed)) : query, request.isAnyAge(), completes);
+        isHeld ? query.hinting(request.product().hint(listed)) : query,
+        request.isAnyAge(),
+        completes);
   }
 
   private static List<Rows> steps(

@@ -143,9 +143,10 @@ record PrecipitationSeries(TimeRange range) implements Product {
         }
         if (stored.isPresent(row)) {
           bad.add(kind, time, stored.doubleAt(row));
-        } else if (!inputs.gaugeRules.isEmpty() && rules
-            .computeIfAbsent(inputs.gaugeRulesAt(time), cell -> new GaugeRules(cell, column))
-            .isBad(time)) {
+        } else if (!inputs.gaugeRules.isEmpty()
+            && rules
+                .computeIfAbsent(inputs.gaugeRulesAt(time), cell -> new GaugeRules(cell, column))
+                .isBad(time)) {
           bad.add(kind, time, Double.NaN);
         }
       }

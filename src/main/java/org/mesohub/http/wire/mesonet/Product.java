@@ -1,14 +1,14 @@
 package org.mesohub.http.wire.mesonet;
 
-import org.mesohub.http.wire.mesonet.StationFilter.Found;
-import org.mesohub.storage.scan.ScanHint;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.http.wire.Site;
+import org.mesohub.http.wire.mesonet.StationFilter.Found;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.weather.statistics.AmountNotices;
 
 /**

@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.buffer;
 
-import org.mesohub.storage.segment.DecimalCoding;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,6 +17,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.storage.segment.Batches;
 import org.mesohub.storage.segment.ChunkEncoder;
 import org.mesohub.storage.segment.ChunkLimits;
+import org.mesohub.storage.segment.DecimalCoding;
 import org.mesohub.storage.segment.EncodedChunk;
 import org.mesohub.storage.segment.VersionBatch;
 
@@ -190,7 +190,9 @@ public final class ParallelChunkEncoder {
       count += batch.rows().rows();
     }
     Encoder used = idle.poll();
-    return used != null && used.columns.equals(columns) ? used : new Encoder(columns, count, coding);
+    return used != null && used.columns.equals(columns)
+        ? used
+        : new Encoder(columns, count, coding);
   }
 
   private void emitOldest() {

@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.commit;
 
-import org.mesohub.storage.segment.DecimalCoding;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -44,6 +43,7 @@ import org.mesohub.storage.segment.Block;
 import org.mesohub.storage.segment.Chunk;
 import org.mesohub.storage.segment.ChunkSummary;
 import org.mesohub.storage.segment.Conflicts;
+import org.mesohub.storage.segment.DecimalCoding;
 import org.mesohub.storage.segment.EncodedChunk;
 import org.mesohub.storage.segment.FoldedCursor;
 import org.mesohub.storage.segment.Origin;
@@ -371,7 +371,11 @@ public final class CommitPreparer {
     private final boolean writesSummaries;
 
     Preparation(
-        CatalogueState basis, List<PutSource> sources, boolean dryRun, Withdrawals withdrawals, DecimalCoding decimals) {
+        CatalogueState basis,
+        List<PutSource> sources,
+        boolean dryRun,
+        Withdrawals withdrawals,
+        DecimalCoding decimals) {
       this(
           basis,
           sources,
@@ -416,7 +420,8 @@ public final class CommitPreparer {
         }
         // A summary may sort before rows that are already encoded, so the run is made again.
         upload.release();
-        return new Preparation(basis, sources, false, withdrawals, decimals, summaries).run(addRows);
+        return new Preparation(basis, sources, false, withdrawals, decimals, summaries)
+            .run(addRows);
       } catch (RuntimeException | Error e) {
         if (upload != null) {
           upload.release();

@@ -25,6 +25,7 @@ record EstimatedCells(Rules rules) implements RevertDiff.NeededCells {
         .edits()
         .stream()
         .anyMatch(edit ->
-            edit.change() instanceof Change.Estimate estimate && Target.of(estimate).covers(column));
+            edit.change() instanceof Change.Estimate estimate
+                && Target.of(estimate).covers(column));
   }
 }

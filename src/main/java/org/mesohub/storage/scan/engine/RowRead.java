@@ -1,7 +1,5 @@
 package org.mesohub.storage.scan.engine;
 
-import org.mesohub.storage.scan.ScanHint;
-import org.mesohub.observation.TimeRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -9,6 +7,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.scan.Answer;
 import org.mesohub.storage.scan.AnswerBatch;
@@ -16,6 +15,7 @@ import org.mesohub.storage.scan.AnswerHeader;
 import org.mesohub.storage.scan.HistoryColumns;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.storage.scan.decode.Cursor;
 import org.mesohub.storage.scan.decode.RowCounter;
 import org.mesohub.storage.scan.decode.ScanContext;

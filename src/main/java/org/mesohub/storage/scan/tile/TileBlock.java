@@ -1,12 +1,12 @@
 package org.mesohub.storage.scan.tile;
 
-import org.mesohub.storage.segment.TrailingZeros;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
+import org.mesohub.storage.segment.TrailingZeros;
 
 /**
  * Consecutive cells of one station, each a number and a tag. Not thread-safe.

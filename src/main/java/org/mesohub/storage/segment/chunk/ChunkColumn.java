@@ -1,6 +1,5 @@
 package org.mesohub.storage.segment.chunk;
 
-import org.mesohub.storage.segment.TrailingZeros;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -10,6 +9,7 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.storage.segment.TrailingZeros;
 import org.mesohub.storage.segment.codec.EncodeScratch;
 
 /** One column of the chunk being encoded: a range of rows extracted from a {@code ColumnBuffer}. */

@@ -1,9 +1,9 @@
 package org.mesohub.storage.segment.chunk;
 
-import org.mesohub.storage.segment.DecimalCoding;
 import java.util.zip.CRC32C;
 import org.mesohub.storage.segment.ChunkLimits;
 import org.mesohub.storage.segment.CorruptChunkException;
+import org.mesohub.storage.segment.DecimalCoding;
 import org.mesohub.storage.segment.codec.ByteReader;
 import org.mesohub.storage.segment.codec.ByteWriter;
 

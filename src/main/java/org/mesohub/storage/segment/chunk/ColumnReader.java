@@ -1,13 +1,13 @@
 package org.mesohub.storage.segment.chunk;
 
-import org.mesohub.storage.segment.TrailingZeros;
-import org.mesohub.observation.Decimal;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.storage.segment.ChunkLimits;
+import org.mesohub.storage.segment.TrailingZeros;
 import org.mesohub.storage.segment.codec.ByteReader;
 import org.mesohub.storage.segment.codec.HeaderSections;
 
@@ -38,7 +38,6 @@ public record ColumnReader(
 
   /** Precedes the scale form of a column that an {@link Extreme} predicts. */
   static final int PREDICTED = RESCALED + 1;
-
 
   /** Decimals are below this: 18 digits. */
   private static final long DECIMAL_END = 1_000_000_000_000_000_000L;
@@ -205,11 +204,7 @@ public record ColumnReader(
 
   /** Reads the header part of the column at a position. */
   static ColumnReader read(
-      HeaderSections.Reader lanes,
-      ByteReader table,
-      int patterns,
-      ByteReader texts,
-      int position) {
+      HeaderSections.Reader lanes, ByteReader table, int patterns, ByteReader texts, int position) {
     ByteReader meta = lanes.meta();
     Column column = HeaderTextCodec.readColumn(meta);
     boolean own = meta.varint(0, 1, "a state form") == 1;
@@ -224,8 +219,7 @@ public record ColumnReader(
     NumberColumn scales = hasScales ? NumberColumn.read(lanes) : null;
     NumberColumn numbers = NumberColumn.read(lanes);
     PatternStates byPattern = own ? null : byPattern(table, patterns, column, (byte) scale);
-    String[] dictionary =
-        column.kind() == ValueKind.TEXT ? readTexts(meta, texts) : new String[0];
+    String[] dictionary = column.kind() == ValueKind.TEXT ? readTexts(meta, texts) : new String[0];
     return new ColumnReader(
         column, byPattern, states, (byte) scale, scales, isRescaled, extreme, numbers, dictionary);
   }

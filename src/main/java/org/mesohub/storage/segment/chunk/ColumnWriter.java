@@ -1,9 +1,9 @@
 package org.mesohub.storage.segment.chunk;
 
-import org.mesohub.storage.segment.DecimalCoding;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.storage.segment.DecimalCoding;
 import org.mesohub.storage.segment.codec.ByteWriter;
 import org.mesohub.storage.segment.codec.EncodeScratch;
 import org.mesohub.storage.segment.codec.HeaderSections;

@@ -1,6 +1,5 @@
 package org.mesohub.storage.segment.chunk;
 
-import org.mesohub.storage.segment.DecimalCoding;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -11,6 +10,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.storage.segment.ChunkLimits;
+import org.mesohub.storage.segment.DecimalCoding;
 import org.mesohub.storage.segment.Origin;
 import org.mesohub.storage.segment.VersionBatch;
 import org.mesohub.storage.segment.codec.EncodeScratch;

@@ -1,10 +1,10 @@
 package org.mesohub.storage.store.engine;
 
-import org.mesohub.support.concurrent.PollPace;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.h2.mvstore.MVStore;
+import org.mesohub.support.concurrent.PollPace;
 import org.mesohub.support.concurrent.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,11 +1,11 @@
 package org.mesohub.weather.statistics.precipitation;
 
-import java.util.IdentityHashMap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;

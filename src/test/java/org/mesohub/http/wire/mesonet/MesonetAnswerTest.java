@@ -1,10 +1,7 @@
 package org.mesohub.http.wire.mesonet;
 
-import static org.assertj.core.api.Assertions.fail;
-import org.mesohub.storage.scan.ScanHint;
-import org.mesohub.observation.station.Description;
-import org.mesohub.http.wire.Site;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.mesohub.http.wire.mesonet.LatestValuesHeap.KEYS;
 import static org.mesohub.http.wire.mesonet.LatestValuesHeap.STATIONS;
 
@@ -19,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.ChildJvm;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.http.wire.Site;
 import org.mesohub.http.wire.mesonet.MesonetRequest.Kind;
 import org.mesohub.http.wire.table.RowFunction;
 import org.mesohub.observation.Column;
@@ -27,6 +25,8 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.station.Description;
+import org.mesohub.storage.scan.ScanHint;
 
 class MesonetAnswerTest {
   private static final long MARCH = 18_322 * Times.DAY; // 1 March 2020

@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.buffer;
 
-import org.mesohub.storage.segment.DecimalCoding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,6 +26,7 @@ import org.mesohub.input.ingest.commit.PreparedCommit;
 import org.mesohub.input.ingest.commit.PutSource;
 import org.mesohub.observation.Meanings;
 import org.mesohub.storage.segment.ChunkLimits;
+import org.mesohub.storage.segment.DecimalCoding;
 import org.mesohub.storage.segment.EncodedChunk;
 import org.mesohub.storage.segment.Origin;
 import org.mesohub.storage.segment.Sorter;

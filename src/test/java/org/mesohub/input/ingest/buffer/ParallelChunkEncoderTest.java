@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.buffer;
 
-import org.mesohub.storage.segment.DecimalCoding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +19,7 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.storage.segment.Batches;
 import org.mesohub.storage.segment.Chunk;
 import org.mesohub.storage.segment.ChunkLimits;
+import org.mesohub.storage.segment.DecimalCoding;
 import org.mesohub.storage.segment.EncodedChunk;
 import org.mesohub.storage.segment.Origin;
 import org.mesohub.storage.segment.Sorter;

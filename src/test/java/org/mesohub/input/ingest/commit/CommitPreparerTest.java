@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.commit;
 
-import org.mesohub.storage.segment.DecimalCoding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mesohub.input.ingest.IngestWorld.batch;
 
@@ -21,6 +20,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.storage.catalog.RunRef;
 import org.mesohub.storage.segment.Chunk;
 import org.mesohub.storage.segment.Conflicts;
+import org.mesohub.storage.segment.DecimalCoding;
 import org.mesohub.storage.segment.Origin;
 import org.mesohub.storage.segment.Withdrawals;
 

@@ -1,12 +1,12 @@
 package org.mesohub.node.model.oracle;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What one organisation owns: writes and edits, each under the number of its step. */
@@ -80,7 +80,8 @@ public final class Oracle {
         .filter(cell ->
             register.rules(cell.key()).stream()
                 .anyMatch(rule ->
-                    rule.kind() == Rule.Kind.ESTIMATE && rule.variables().contains(cell.variable())))
+                    rule.kind() == Rule.Kind.ESTIMATE
+                        && rule.variables().contains(cell.variable())))
         .collect(Collectors.toSet());
   }
 
