@@ -15,10 +15,13 @@ import org.mesohub.storage.segment.codec.ByteWriter;
  */
 class ChunkFuzz {
   static Stream<byte[]> seeds() {
-    return IntStream.range(0, 8)
+    return IntStream.range(0, 12)
         .mapToObj(seed -> {
           var random = new Random(seed);
-          var rows = VersionRows.random(random, 1 + 30 * seed);
+          var rows =
+              seed < 8
+                  ? VersionRows.random(random, 1 + 30 * seed)
+                  : VersionRows.hourly(random, 60, seed - 8);
           byte[] chunk = VersionRows.encode(rows, random).get(0).bytes();
           return java.util.Arrays.copyOf(chunk, chunk.length - ChunkFormat.TRAILER);
         });

@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest;
 
+import org.mesohub.storage.store.StoreException;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -95,6 +96,9 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
 
           @Override
           public Chunk chunk(ChunkId id) {
+            if (!stored.containsKey(id)) {
+              throw new StoreException(StoreException.Reason.NOT_FOUND, "no chunk " + id, null);
+            }
             return Chunk.open(stored.get(id));
           }
         };
@@ -107,12 +111,16 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
             pins,
             machine::state,
             Runnable::run,
-            () -> DecimalCoding.COMPACT,
+            this::coding,
             Map::of,
             () -> NOON);
     committer =
         new Committer(
             new PutGroupCommit(catalogue, drafter, pins, this, () -> shortage, () -> 0), 4_096);
+  }
+
+  private DecimalCoding coding() {
+    return committer.decimalCoding();
   }
 
   public CatalogueState state() {

@@ -1,5 +1,11 @@
 package org.mesohub.input.ingest.buffer;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.mesohub.storage.segment.VersionRows;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.api.PutOutcome;
+import java.util.concurrent.Callable;
+import java.util.function.IntFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -80,6 +86,11 @@ class OrderedSpillTest {
   }
 
   private PutRows spilled(Row[] rows) {
+    return spilled(
+        rows.length, from -> IngestWorld.batch(Arrays.copyOfRange(rows, from, from + BATCH)));
+  }
+
+  private PutRows spilled(int rows, IntFunction<ObservationBatch> batchFrom) {
     var collector =
         new PutCollector(
             "put",
@@ -91,14 +102,63 @@ class OrderedSpillTest {
             spill,
             work -> new Thread(work).start(),
             () -> 0);
-    for (int from = 0; from < rows.length; from += BATCH) {
-      collector.batch(IngestWorld.batch(Arrays.copyOfRange(rows, from, from + BATCH)));
+    for (int from = 0; from < rows; from += BATCH) {
+      collector.batch(batchFrom.apply(from));
     }
     return collector.rowsReady(ORIGIN);
   }
 
   private static VersionBatch sorted(Row... rows) {
     return Sorter.sort(IngestWorld.batch(rows), ORIGIN).batch();
+  }
+
+  private static List<byte[]> chunks(IngestWorld world) {
+    return world.stored.values().stream().filter(bytes -> bytes[2] == 'C').toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"24, 4", "25, 5"})
+  @Tag("long")
+  void chunks_have_a_version_that_every_voter_reads(int level, byte version) throws Exception {
+    var rows = VersionRows.hourly(new Random(1), 16 * BATCH, 0);
+    try (var world = new IngestWorld();
+        PutRows spilled =
+            spilled(
+                rows.size(), from -> VersionRows.batch(rows.subList(from, from + BATCH)).rows())) {
+      world.committer.limitTo(() -> level);
+      List<EncodedChunk> offered = new ArrayList<>();
+      spilled.windows(ORIGIN, chunk -> true, offered::add).close();
+      assertThat(offered).isNotEmpty();
+
+      world.drafter.prepare(world.state(), spilled, PutSource.of(ORIGIN), false);
+
+      assertThat(chunks(world)).extracting(bytes -> bytes[4]).containsOnly(version);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void a_repeated_put_restores_a_lost_chunk_of_an_earlier_version() throws Exception {
+    var rows = VersionRows.batch(VersionRows.hourly(new Random(1), 3 * BATCH, 0)).rows();
+    try (var world = new IngestWorld()) {
+      Callable<PutOutcome> put =
+          () ->
+              world
+                  .committer
+                  .put(
+                      IngestWorld.info(null, "s", "?"),
+                      new PutRows.Sorted(Sorter.sort(rows, ORIGIN).batch(), Withdrawals.NONE),
+                      null)
+                  .get();
+      world.committer.limitTo(() -> 24);
+      put.call();
+      List<byte[]> lost = chunks(world);
+      assertThat(world.stored.values().removeAll(lost)).isTrue();
+      world.committer.limitTo(() -> 25);
+
+      assertThat(put.call().unchanged()).isEqualTo(rows.rows());
+      assertThat(chunks(world)).containsAll(lost);
+    }
   }
 
   @ParameterizedTest
