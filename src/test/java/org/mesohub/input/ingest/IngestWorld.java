@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest;
 
-import org.mesohub.storage.store.StoreException;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -48,6 +47,7 @@ import org.mesohub.storage.segment.Origin;
 import org.mesohub.storage.segment.Withdrawals;
 import org.mesohub.storage.store.ChunkStore;
 import org.mesohub.storage.store.RejectStore;
+import org.mesohub.storage.store.StoreException;
 
 /** The write path over maps: a store, a log of one, and a committer between them. */
 public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore, AutoCloseable {

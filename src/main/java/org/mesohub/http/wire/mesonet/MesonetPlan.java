@@ -36,8 +36,8 @@ public final class MesonetPlan {
   /** The same for an ordered response, whose groups are held even within one day. */
   private static final long ORDERED_ROWS_HELD = 20_000;
 
-  /** Most listed stations in a group; peers refuse a query that names more than 10,000. */
-  private static final int STATIONS_MAX = 8_192;
+  /** Most stations that a read names; peers refuse a query that names more than 10,000. */
+  static final int STATIONS_MAX = 8_192;
 
   /** Most stations in a group of an ordered response. */
   private static final int ORDERED_STATIONS_MAX = 4_096;
@@ -311,9 +311,11 @@ public final class MesonetPlan {
     StationFilter filter = request.filter();
     boolean ordered = request.isOrdered();
     Aggregate aggregate = request.aggregate();
-    long rowsMax = ordered ? ORDERED_ROWS_HELD : ROWS_HELD;
-    long sizeMax = ordered ? ORDERED_STATIONS_MAX : STATIONS_MAX;
     boolean readsRows = !(request.product() instanceof Aggregate);
+    // Statistics of whole networks need not name their stations, which takes a third of their time.
+    boolean namesNone = !readsRows && networks(request, selected) != null;
+    long rowsMax = ordered ? ORDERED_ROWS_HELD : ROWS_HELD;
+    long sizeMax = ordered ? ORDERED_STATIONS_MAX : namesNone ? selected.size() : STATIONS_MAX;
     long size = filter.limit() > 0 ? Math.min(filter.limit(), sizeMax) : sizeMax;
     boolean streams = !ordered && isTogether(request);
     boolean isFree = !ordered && filter.radius() == null;

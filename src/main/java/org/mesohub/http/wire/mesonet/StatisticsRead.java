@@ -3,6 +3,7 @@ package org.mesohub.http.wire.mesonet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.http.wire.Site;
@@ -67,19 +68,23 @@ public record StatisticsRead(StatisticsOptions options, int window) {
     }
     var reads = new ArrayList<StatisticsRead>();
     needs.forEach((need, stations) -> {
-      Selection keys =
+      List<Selection> selections =
           whole != null && stations.size() == sites.size()
-              ? whole
-              : Selection.ALL.withStations(stations);
-      int count = need.variables.size();
-      for (int from = 0; from < count; from += StatisticsRequest.NAMES_MAX) {
-        List<String> some =
-            need.variables.subList(from, Math.min(count, from + StatisticsRequest.NAMES_MAX));
-        reads.add(
-            new StatisticsRead(options(request, aggregate, need, keys, some), need.span.window()));
+              ? List.of(whole)
+              : windows(stations, MesonetPlan.STATIONS_MAX)
+                  .map(Selection.ALL::withStations)
+                  .toList();
+      for (Selection keys : selections) {
+        windows(need.variables, StatisticsRequest.NAMES_MAX)
+            .map(some -> options(request, aggregate, need, keys, some))
+            .forEach(options -> reads.add(new StatisticsRead(options, need.span.window())));
       }
     });
     return reads;
+  }
+
+  private static <T> Stream<List<T>> windows(List<T> all, int sizeMax) {
+    return all.stream().gather(Gatherers.windowFixed(sizeMax));
   }
 
   /** Totals need no such check: they count rain once, however many reports have it. */

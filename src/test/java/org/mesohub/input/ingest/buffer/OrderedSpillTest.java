@@ -1,11 +1,5 @@
 package org.mesohub.input.ingest.buffer;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.mesohub.storage.segment.VersionRows;
-import org.mesohub.observation.ObservationBatch;
-import org.mesohub.api.PutOutcome;
-import java.util.concurrent.Callable;
-import java.util.function.IntFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,12 +11,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.mesohub.api.PutOutcome;
 import org.mesohub.input.ingest.IngestLimits;
 import org.mesohub.input.ingest.IngestWorld;
 import org.mesohub.input.ingest.IngestWorld.Row;
@@ -31,12 +29,14 @@ import org.mesohub.input.ingest.commit.CommitPreparer;
 import org.mesohub.input.ingest.commit.PreparedCommit;
 import org.mesohub.input.ingest.commit.PutSource;
 import org.mesohub.observation.Meanings;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.storage.segment.ChunkLimits;
 import org.mesohub.storage.segment.DecimalCoding;
 import org.mesohub.storage.segment.EncodedChunk;
 import org.mesohub.storage.segment.Origin;
 import org.mesohub.storage.segment.Sorter;
 import org.mesohub.storage.segment.VersionBatch;
+import org.mesohub.storage.segment.VersionRows;
 import org.mesohub.storage.segment.Withdrawals;
 
 /** A spilled put must commit the very chunks that the same rows make in memory. */
