@@ -16,10 +16,10 @@ class TimeTextTest {
   @Test
   void aPatternGivesTheTextOfAFormatter() {
     var zone = ZoneId.of("America/Denver");
-    TimeText text = TimeText.of("%Y%m%d%H%M%S ü %F %T %b %j 5%%", true);
+    TimeText text = TimeText.of("%Y%m%d%H%M%S ü %F %T %b %a 5%%", true);
     var plain =
         DateTimeFormatter.ofPattern(
-            "uuuuMMddHHmmss ü uuuu-MM-dd HH:mm:ss MMM DDD 5%", Locale.ENGLISH);
+            "uuuuMMddHHmmss ü uuuu-MM-dd HH:mm:ss MMM EEE 5%", Locale.ENGLISH);
 
     new Random(1)
         .longs(2_000, -5_000_000_000L, 7_000_000_000L)
