@@ -141,6 +141,11 @@ public final class AnswerMessage {
     return batch != null || unparsed != null;
   }
 
+  /** Whether it is a parsed batch from which failed values were removed. */
+  public boolean isReviewed() {
+    return batch != null && batch.isReviewed;
+  }
+
   /** Returns a batch's declared row count; 0 for other messages and for a lazily parsed batch. */
   public int rows() {
     return batch == null ? 0 : batch.rows;

@@ -21,6 +21,7 @@ import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Source;
 import org.mesohub.proto.v1.SourceRuns;
 import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.segment.Batches;
 import org.mesohub.storage.segment.Origin;
 
@@ -39,10 +40,11 @@ public final class BatchCodec {
 
   private BatchCodec() {}
 
-  /** A serialized {@link QueryResponse} that holds the batch. */
-  public static byte[] queryResponse(AnswerBatch batch) {
+  /** A serialized {@link QueryResponse} that holds a batch which was read with some quality. */
+  public static Buffer queryResponse(AnswerBatch batch, Quality quality) {
     // Unused origins may name the files of networks that the client may not read.
-    return BatchEncoder.message(QueryResponse.BATCH_FIELD_NUMBER, batch.compact());
+    return BatchEncoder.message(
+        QueryResponse.BATCH_FIELD_NUMBER, batch.compact(), null, quality == Quality.REMOVE);
   }
 
   /**
@@ -52,7 +54,8 @@ public final class BatchCodec {
   @Internal
   public static List<Buffer> queryResponses(AnswerBatch batch) {
     Buffer message =
-        BatchEncoder.message(QueryResponse.BATCH_FIELD_NUMBER, batch.compact(), batch.sources());
+        BatchEncoder.message(
+            QueryResponse.BATCH_FIELD_NUMBER, batch.compact(), batch.sources(), false);
     int count = batch.rows().rows();
     if (!needsSplit(message.length(), batch.rows())) {
       return List.of(message);
@@ -71,7 +74,11 @@ public final class BatchCodec {
   /** A serialized {@link PutRequest} that holds the rows, for clients. */
   public static byte[] putRequest(ObservationBatch rows) {
     return BatchEncoder.message(
-        PutRequest.BATCH_FIELD_NUMBER, new AnswerBatch(rows, null, List.of(), null));
+            PutRequest.BATCH_FIELD_NUMBER,
+            new AnswerBatch(rows, null, List.of(), null),
+            null,
+            false)
+        .getBytes();
   }
 
   /** Encodes a client's rows, split into as many messages as the size limits require. */

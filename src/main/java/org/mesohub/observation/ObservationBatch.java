@@ -36,6 +36,11 @@ public record ObservationBatch(
     return OptionalInt.empty();
   }
 
+  /** The same rows, with the missing cells absent. */
+  public ObservationBatch withoutMissing() {
+    return withColumns(columns.stream().map(ColumnVector::withoutMissing).toList());
+  }
+
   /** A batch with these keys and other columns. */
   public ObservationBatch withColumns(List<ColumnVector> other) {
     return new ObservationBatch(rows, stations, station, timeMicros, other);

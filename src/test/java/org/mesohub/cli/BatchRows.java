@@ -9,6 +9,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.Quality;
 
 /** Rows to answer with. */
 final class BatchRows {
@@ -29,7 +30,8 @@ final class BatchRows {
   static QueryResponse response(ObservationBatch rows) {
     try {
       return QueryResponse.parseFrom(
-          BatchCodec.queryResponse(new AnswerBatch(rows, null, List.of(), null)));
+          BatchCodec.queryResponse(new AnswerBatch(rows, null, List.of(), null), Quality.KEEP)
+              .getBytes());
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException(e);
     }

@@ -21,6 +21,7 @@ import org.mesohub.proto.v1.ColumnBatch;
 import org.mesohub.proto.v1.PutRequest;
 import org.mesohub.proto.v1.Station;
 import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.Quality;
 
 class BatchCodecTest {
   private static final Column DECIMAL = Column.decimal("air_temperature", 0, "K");
@@ -36,7 +37,8 @@ class BatchCodecTest {
       List<Column> columns = RandomBatches.columns(random);
       AnswerBatch batch =
           RandomBatches.answer(random, seed % 4 == 0 ? seed % 3 : random.nextInt(300), columns);
-      AnswerMessage message = AnswerMessage.read(BatchCodec.queryResponse(batch));
+      AnswerMessage message =
+          AnswerMessage.read(BatchCodec.queryResponse(batch, Quality.KEEP).getBytes());
       assertThat(message.rows()).isEqualTo(batch.rows().rows());
       AnswerBatch back = message.batch(columns);
       assertThat(BatchText.of(back)).as("seed %d", seed).isEqualTo(BatchText.of(batch));

@@ -14,6 +14,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.FederationApi.Copied;
@@ -277,6 +278,12 @@ public final class PeerTracker {
 
   public FederationSettings.Peer peer() {
     return peer;
+  }
+
+  /** Whether this cluster copies every network of the peer, and so has their station records. */
+  public boolean isCopiedWhole() {
+    return Stream.of(copied, pullMirror.get())
+        .anyMatch(mirror -> mirror != null && mirror.choice().networks().isEmpty());
   }
 
   /** Whether a hub's response can replace the peer's own. A partner shares by route. */

@@ -212,7 +212,7 @@ public record RoutePlanner(
         .filter(peer ->
             named != null
                 ? !empty.isEmpty()
-                : peer.peer().joint() == null
+                : (peer.peer().joint() == null && !peer.isCopiedWhole())
                     || peer.announced().stream().anyMatch(one -> empty.contains(one.network()))
                     || peer.view().digests().stream().anyMatch(one -> one.networks().isEmpty()))
         .collect(Collectors.toSet());

@@ -157,6 +157,6 @@ final class FollowCall {
       return List.of();
     }
     removed.addAndGet(newRows.removedValues());
-    return List.of(Buffer.buffer(BatchCodec.queryResponse(newRows.forClient(quality))));
+    return List.of(BatchCodec.queryResponse(newRows, quality));
   }
 }

@@ -13,8 +13,8 @@ import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
+import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.call.PeerFailures;
-import org.mesohub.grpc.wire.BatchEncoder;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.http.wire.table.GenericWriter;
 import org.mesohub.http.wire.table.OutputFormat;
@@ -74,9 +74,7 @@ final class QueryResponseEncoder implements Form {
   public List<Buffer> rows(AnswerBatch batch) {
     BatchWriter writer = arrow;
     if (writer == null) {
-      // Unused origins may name the files of networks that the client may not read.
-      AnswerBatch sent = batch.compact().forClient(quality);
-      return List.of(BatchEncoder.message(QueryResponse.BATCH_FIELD_NUMBER, sent, null));
+      return List.of(BatchCodec.queryResponse(batch, quality));
     }
     ByteString rows = written(out -> writer.rows(HistoryColumns.with(batch), out));
     return List.of(Buffer.buffer(QueryResponse.newBuilder().setArrow(rows).build().toByteArray()));

@@ -38,7 +38,9 @@ final class RowLines {
   Iterator<Buffer> of(byte[] message) throws InvalidProtocolBufferException {
     AnswerMessage read = AnswerMessage.read(message);
     if (read.isBatch()) {
-      return new Pieces(HistoryColumns.with(read.batch(columns)));
+      ObservationBatch rows = HistoryColumns.with(read.batch(columns));
+      // A put of null would replace the value that the read has removed.
+      return new Pieces(read.isReviewed() ? rows.withoutMissing() : rows);
     }
     if (read.header() != null) {
       columns = BatchCodec.columns(read.header().getColumnsList());

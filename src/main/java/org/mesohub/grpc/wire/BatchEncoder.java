@@ -24,19 +24,14 @@ public final class BatchEncoder {
 
   private BatchEncoder() {}
 
-  /** The serialized message that holds a batch in its length-delimited field {@code field}. */
-  public static byte[] message(int field, AnswerBatch batch) {
-    return written(field, batch, null).toBytes();
-  }
-
   /**
-   * Serializes a batch as a field of a message, with the sources of its rows for another cluster.
+   * The serialized message that holds a batch in its length-delimited field {@code field}.
+   *
+   * @param sources those of its rows, for another cluster; null for none
+   * @param isReviewed whether failed values were removed from it
    */
-  public static Buffer message(int field, AnswerBatch batch, @Nullable RowSources sources) {
-    return written(field, batch, sources).toBuffer();
-  }
-
-  private static ReverseWriter written(int field, AnswerBatch batch, @Nullable RowSources sources) {
+  public static Buffer message(
+      int field, AnswerBatch batch, @Nullable RowSources sources, boolean isReviewed) {
     int rows = batch.rows().rows();
     List<ColumnVector> columns = batch.rows().columns();
     int bytes =
@@ -44,13 +39,16 @@ public final class BatchEncoder {
             ? wire.messageBytes
             : rows * CELL_BYTES_GUESS * (columns.size() + 3);
     var out = new ReverseWriter(bytes + 1024);
+    if (isReviewed) {
+      out.integer(ColumnBatch.REVIEWED_FIELD_NUMBER, 1);
+    }
     if (sources != null) {
       out.bytes(
           ColumnBatch.ROW_SOURCES_FIELD_NUMBER, SourceRunsCodec.write(sources, rows).toByteArray());
     }
     write(batch, out);
     out.close(field, 0);
-    return out;
+    return out.toBuffer();
   }
 
   /** Serializes a batch without an enclosing message. */

@@ -24,6 +24,9 @@ public final class PutSlices {
   /** All rows; its columns are not decoded where {@link #cells} has them. */
   private final ObservationBatch allRows;
 
+  /** Whether a missing cell may be a stored value that a read has removed. */
+  private final boolean isReviewed;
+
   private int next;
 
   /**
@@ -38,12 +41,14 @@ public final class PutSlices {
             : WireBatch.withoutColumns(batch, columns.size());
     if (wire == null || (long) wire.rows * columns.size() <= CELLS_MAX) {
       this.cells = List.of();
-      this.allRows = BatchCodec.rows(WireBatch.of(batch, columns.size()), columns);
+      wire = WireBatch.of(batch, columns.size());
+      this.allRows = BatchCodec.rows(wire, columns);
     } else {
       BatchCodec.checkPut(wire);
       this.cells = wire.cells;
       this.allRows = BatchDecoder.keys(wire, columns);
     }
+    this.isReviewed = wire.isReviewed;
   }
 
   /** Whether rows are left after the first call of {@link #next}. */
@@ -53,6 +58,11 @@ public final class PutSlices {
 
   /** The next slice; the first one of a batch without rows is empty. */
   public ObservationBatch next() {
+    ObservationBatch slice = nextAsSent();
+    return isReviewed ? slice.withoutMissing() : slice;
+  }
+
+  private ObservationBatch nextAsSent() {
     if (cells.isEmpty()) {
       next = allRows.rows();
       return allRows;

@@ -33,6 +33,7 @@ public final class WireBatch implements WireReader.Fields {
   private static final int ONE_SOURCE = WireReader.varint(ColumnBatch.SOURCE_FIELD_NUMBER);
   private static final int SOURCES = WireReader.bytes(ColumnBatch.SOURCES_FIELD_NUMBER);
 
+  private static final int REVIEWED = WireReader.varint(ColumnBatch.REVIEWED_FIELD_NUMBER);
   private static final int ROW_SOURCES = WireReader.bytes(ColumnBatch.ROW_SOURCES_FIELD_NUMBER);
 
   /**
@@ -68,6 +69,7 @@ public final class WireBatch implements WireReader.Fields {
   public final WireNumbers source = new WireNumbers();
   public final List<Source> sources = new ArrayList<>(0);
   public @Nullable MessageBytes rowSources;
+  public boolean isReviewed;
 
   /** The previous station's network, so that consecutive stations share one string. */
   private String network = "";
@@ -109,6 +111,8 @@ public final class WireBatch implements WireReader.Fields {
       rows = in.int32();
     } else if (tag == FLAGS) {
       flags = in.bytes();
+    } else if (tag == REVIEWED) {
+      isReviewed = in.int64() != 0;
     } else if (tag == ROW_SOURCES) {
       rowSources = in.bytes();
     } else if (tag == SOURCES) {

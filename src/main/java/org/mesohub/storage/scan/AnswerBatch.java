@@ -60,17 +60,6 @@ public record AnswerBatch(
     return removed.count(rows);
   }
 
-  /**
-   * The rows for a client that may put them again. Where failed values are removed, their cells are
-   * missing, and would replace the stored values. All missing cells are then absent instead.
-   */
-  public AnswerBatch forClient(Quality quality) {
-    return quality == Quality.REMOVE
-        ? withRows(
-            rows.withColumns(rows.columns().stream().map(ColumnVector::withoutMissing).toList()))
-        : this;
-  }
-
   public AnswerBatch withoutOrigins() {
     return new AnswerBatch(rows, flags, List.of(), null, sources, removed);
   }

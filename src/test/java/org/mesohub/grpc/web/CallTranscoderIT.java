@@ -43,6 +43,7 @@ import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.DaysResponse;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.AnswerHeader;
+import org.mesohub.storage.scan.Quality;
 
 /** Calls over HTTP/1.1, by gRPC-Web and by JSON. */
 class CallTranscoderIT {
@@ -235,7 +236,8 @@ class CallTranscoderIT {
     var header = ResponseCodec.header(new AnswerHeader(9, VariableDictionary.mesowest()));
     assertThat(rows.of(header.toByteArray()).next().toString()).startsWith("{\"header\":");
     var text = new StringBuilder();
-    rows.of(BatchCodec.queryResponse(versions)).forEachRemaining(text::append);
+    rows.of(BatchCodec.queryResponse(versions, Quality.KEEP).getBytes())
+        .forEachRemaining(text::append);
     List<String> lines = text.toString().lines().toList();
     assertThat(lines).hasSize(300);
     assertThat(lines.get(0))

@@ -16,6 +16,7 @@ import org.mesohub.grpc.RandomBatches;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.segment.Origin;
 
 /** Batches that are handed on without being decoded, against those that are decoded. */
@@ -38,7 +39,8 @@ class PassedBatchTest {
   /** The same after they were handed on. */
   private static @Nullable List<String> handedOn(byte[] message, List<Column> columns) {
     try {
-      return decoded(BatchCodec.queryResponse(passed(message, columns)), columns);
+      return decoded(
+          BatchCodec.queryResponse(passed(message, columns), Quality.KEEP).getBytes(), columns);
     } catch (ApiException e) {
       return null;
     }
@@ -52,7 +54,9 @@ class PassedBatchTest {
       var random = new Random(seed);
       List<Column> columns = RandomBatches.columns(random);
       byte[] message =
-          BatchCodec.queryResponse(RandomBatches.answer(random, 1 + random.nextInt(60), columns));
+          BatchCodec.queryResponse(
+                  RandomBatches.answer(random, 1 + random.nextInt(60), columns), Quality.KEEP)
+              .getBytes();
       assertThat(handedOn(message, columns))
           .as("seed %d", seed)
           .isNotNull()
@@ -82,7 +86,8 @@ class PassedBatchTest {
       var random = new Random(seed);
       List<Column> columns = RandomBatches.columns(random);
       AnswerBatch batch = RandomBatches.answer(random, 1 + random.nextInt(60), columns);
-      AnswerBatch came = passed(BatchCodec.queryResponse(batch.unstamped()), columns);
+      AnswerBatch came =
+          passed(BatchCodec.queryResponse(batch.unstamped(), Quality.KEEP).getBytes(), columns);
       assertThat(came.origin()).isNull();
       assertThat(came.origins().stream().map(Origin::source).toList())
           .as("seed %d", seed)

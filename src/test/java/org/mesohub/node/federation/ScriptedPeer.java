@@ -35,6 +35,7 @@ import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Reachable;
 import org.mesohub.proto.v1.RelayedQuery;
 import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.segment.Origin;
 
 /**
@@ -228,7 +229,7 @@ final class ScriptedPeer implements AutoCloseable {
     }
 
     Reply rows(List<Row> rows) {
-      response.write(frame(BatchCodec.queryResponse(batch(rows))));
+      response.write(frame(BatchCodec.queryResponse(batch(rows), Quality.KEEP).getBytes()));
       return this;
     }
 
