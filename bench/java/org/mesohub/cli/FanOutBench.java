@@ -36,6 +36,7 @@ import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.Quality;
 import org.mesohub.api.routing.Digest;
 import org.mesohub.api.routing.FilterKeeper;
 import org.mesohub.api.routing.Forwarding;
@@ -225,7 +226,7 @@ final class FanOutBench {
 
   /** A row of some second of the day. */
   static void row(HttpServerResponse response, int number, int second) {
-    response.write(frame(BatchCodec.queryResponse(row(number, second))));
+    response.write(frame(BatchCodec.queryResponse(row(number, second), Quality.KEEP).getBytes()));
   }
 
   private static AnswerBatch row(int number, int second) {

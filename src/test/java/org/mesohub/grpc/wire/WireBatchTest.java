@@ -137,6 +137,7 @@ class WireBatchTest {
       all.addSource(batch.source.intAt(i));
     }
     batch.columns.forEach(cells -> all.addColumns(cells(cells)));
+    all.setReviewed(batch.isReviewed);
     return all.setFlags(ByteString.copyFrom(batch.flags.copy())).build();
   }
 
