@@ -2,7 +2,6 @@ package org.mesohub.input.mqtt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.config.MqttSettings.Broker;
 import org.mesohub.support.concurrent.Backoff;
 import org.mesohub.support.hash.Sha256;
-import org.mesohub.support.heap.HeapPlan;
 import org.slf4j.event.Level;
 
 /**
@@ -45,10 +43,6 @@ final class BrokerSession {
   private static final long STABLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private static final int SUBSCRIPTION_REFUSED = 0x80;
-
-  /** Far above the payloads that are read, because the client cannot skip a longer packet. */
-  private static final int PACKET_BYTES_MAX =
-      (int) Math.min(256 << 20, Math.max(16 << 20, HeapPlan.ONE_PACKET.bytes()));
 
   /** Of its names in the store. */
   final String prefix;
@@ -139,7 +133,7 @@ final class BrokerSession {
   }
 
   private void connect() {
-    MqttClient opened = MqttClient.create(services.vertx(), options());
+    MqttClient opened = CuttingClient.create(services.vertx(), options());
     client = opened;
     isSkipping = false;
     attemptNanos = System.nanoTime();
@@ -170,8 +164,7 @@ final class BrokerSession {
         new MqttClientOptions()
             .setClientId(clientId)
             .setCleanSession(false)
-            .setKeepAliveInterval(KEEP_ALIVE_SECONDS)
-            .setMaxMessageSize(PACKET_BYTES_MAX);
+            .setKeepAliveInterval(KEEP_ALIVE_SECONDS);
     options.setAutoAck(false);
     // The response to a ping of the client's own would be taken for a confirmation.
     options.setAutoKeepAlive(false);
@@ -342,10 +335,6 @@ final class BrokerSession {
     if (failure instanceof MqttConnectionException refusal) {
       return "the broker refused the connection (%s); check user, password and clientId"
           .formatted(refusal.code());
-    }
-    if (failure instanceof TooLongFrameException) {
-      return "a message of over %d MiB blocks the session; limit the size at the broker, and set another clientId"
-          .formatted(PACKET_BYTES_MAX >> 20);
     }
     if (failure instanceof SSLException) {
       Throwable cause = failure.getCause() == null ? failure : failure.getCause();

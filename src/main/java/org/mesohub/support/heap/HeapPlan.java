@@ -98,8 +98,7 @@ public enum HeapPlan {
       4,
       "the distinct columns of one query",
       "Each takes 256 bytes, and at least 262,144 are allowed."),
-  OBJECT_READS(Kind.LIMIT, 1, 6, "reads of objects", "Each takes 8 MiB, and at least 8 may run."),
-  ONE_PACKET(Kind.LIMIT, 1, 16, "one MQTT packet", "At least 16 MiB and at most 256 MiB.");
+  OBJECT_READS(Kind.LIMIT, 1, 6, "reads of objects", "Each takes 8 MiB, and at least 8 may run.");
 
   public enum Kind {
     /** Set aside for this use alone. */

@@ -79,6 +79,18 @@ class BrokerSessionTest extends WithFakeNode {
   }
 
   @Test
+  void a_message_of_any_size_is_discarded_and_the_next_one_stored() throws Exception {
+    Connection connection = next(connections).grant(MqttQoS.AT_LEAST_ONCE);
+    connection.publish(1, false, "{'rain_mm': 1}" + " ".repeat(20 << 20));
+    assertThat(next(acknowledged)).isEqualTo(1);
+    assertThat(status()).contains("longer than 1 MiB");
+
+    connection.publish(2, false, "{'rain_mm': 1}" + " ".repeat((1 << 20) - 14));
+    assertThat(complete(null)).hasSize(1);
+    assertThat(next(acknowledged)).isEqualTo(2);
+  }
+
+  @Test
   void a_packet_id_of_a_lost_connection_is_not_acknowledged_on_the_next() throws Exception {
     Connection first = next(connections).grant(MqttQoS.AT_LEAST_ONCE);
     first.publish(7, false, "{'rain_mm': 1}");
