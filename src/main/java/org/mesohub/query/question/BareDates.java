@@ -1,5 +1,9 @@
 package org.mesohub.query.question;
 
+import org.mesohub.observation.rules.Target;
+import org.jspecify.annotations.Nullable;
+import java.util.HashSet;
+import java.util.Set;
 import io.vertx.core.Future;
 import java.time.ZoneId;
 import java.util.List;
@@ -27,12 +31,20 @@ import org.mesohub.storage.scan.Selection;
  */
 final class BareDates {
   private final ZoneId zone;
+  private final Target target;
+
+  /** Whether the rule covers an amount or extreme without an interval or a date. */
   private boolean hasDailyValues;
+
+  /** The times of the other values that it covers, as long as all are samples at 00 UTC. */
+  private @Nullable Set<Long> sampleTimes = new HashSet<>();
+
   private boolean isUtcMidnights = true;
   private boolean isLocalMidnights = true;
 
-  private BareDates(ZoneId zone) {
-    this.zone = zone;
+  private BareDates(Change.Rule rule) {
+    this.zone = ZoneId.of(rule.daysZone());
+    this.target = Target.of(rule);
   }
 
   /** The edit, changed if it is a rule of days whose bounds lie in such a table. */
@@ -40,7 +52,7 @@ final class BareDates {
     if (!(edit.change() instanceof Change.Rule rule) || !rule.isOfDays()) {
       return Future.succeededFuture(edit);
     }
-    var table = new BareDates(ZoneId.of(rule.daysZone()));
+    var table = new BareDates(rule);
     return Future.all(
             LongStream.of(edit.period().fromMicros(), edit.period().toMicros())
                 .filter(BareDates::isBound)
@@ -68,17 +80,26 @@ final class BareDates {
   private synchronized void add(ObservationBatch batch) {
     ColumnVector dates = Assignment.tableDates(batch);
     for (ColumnVector cells : batch.columns()) {
-      if (!mayBeDaily(cells.column())) {
-        continue;
-      }
-      for (int row = 0; row < batch.rows(); row++) {
+      Column column = cells.column();
+      int rows = target.covers(column) ? batch.rows() : 0;
+      for (int row = 0; row < rows; row++) {
         if (cells.isPresent(row) && Assignment.tableDate(dates, row) == null) {
-          long time = batch.timeMicros()[row];
-          hasDailyValues = true;
-          isUtcMidnights &= time % Day.MICROS == 0;
-          isLocalMidnights &= Assignment.beginsDay(time, zone);
+          add(column, batch.timeMicros()[row]);
         }
       }
+    }
+  }
+
+  private void add(Column column, long time) {
+    boolean isUtcMidnight = time % Day.MICROS == 0;
+    if (mayBeDaily(column)) {
+      hasDailyValues = true;
+      isUtcMidnights &= isUtcMidnight;
+      isLocalMidnights &= Assignment.beginsDay(time, zone);
+    } else if (sampleTimes != null && column.intervalSeconds() == 0 && isUtcMidnight) {
+      sampleTimes.add(time);
+    } else {
+      sampleTimes = null;
     }
   }
 
@@ -91,13 +112,15 @@ final class BareDates {
   }
 
   private synchronized Edit fitted(Edit edit, Change.Rule rule) {
-    if (!hasDailyValues || !(isUtcMidnights || isLocalMidnights)) {
-      return edit;
-    }
     TimeRange days = edit.period();
-    TimeRange rows =
-        isLocalMidnights ? days : new TimeRange(inUtc(days.fromMicros()), inUtc(days.toMicros()));
-    return edit.with(rule.inDaysOf("")).repeated(rows);
+    TimeRange inUtc = new TimeRange(inUtc(days.fromMicros()), inUtc(days.toMicros()));
+    boolean isTable =
+        hasDailyValues
+            ? isUtcMidnights || isLocalMidnights
+            : sampleTimes != null && sampleTimes.size() > 1 && !inUtc.equals(days);
+    return isTable
+        ? edit.with(rule.inDaysOf("")).repeated(hasDailyValues && isLocalMidnights ? days : inUtc)
+        : edit;
   }
 
   /** The start in UTC of the date that a bound begins. */

@@ -1,5 +1,6 @@
 package org.mesohub.node.data;
 
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -229,6 +230,35 @@ class DayRulesIT {
     assertThat(cli.ok("get -s night/A -v air_temperature_maximum -f csv"))
         .contains(",16")
         .doesNotContain(",45");
+  }
+
+  /** The days of a station in Denver that have a mean after its second day is flagged. */
+  private static List<String> daysAfterFlag(String station, String variable, String rows) {
+    cli.ok("put - --network=mixed --station=" + station, rows);
+    String which = " -s mixed/%s -v %s --zone=America/Denver".formatted(station, variable);
+    cli.ok("flag --from=2024-06-02 --to=2024-06-03 --as=bad --reason=test" + which);
+    return cli.ok("stats -f csv --stat=mean --every=day --from=2024-06-01 --to=2024-06-04" + which)
+        .lines()
+        .skip(1)
+        .map(line -> line.split(",", -1)[2])
+        .toList();
+  }
+
+  @Test
+  void a_flag_of_days_goes_by_the_kind_of_rows_of_its_own_variable() {
+    var rows =
+        new StringBuilder(
+            "time,relative_humidity[%],air_temperature_maximum[Cel],surface_snow_thickness[cm]\n");
+    for (int hour = 0; hour < 96; hour++) {
+      rows.append(Instant.parse("2024-06-01T00:00:00Z").plusSeconds(3_600L * hour))
+          .append(hour % 24 == 0 ? ",50,20,3\n" : ",50,,\n");
+    }
+    for (String variable :
+        List.of("relative_humidity", "air_temperature_maximum", "surface_snow_thickness")) {
+      assertThat(daysAfterFlag(variable, variable, rows.toString()))
+          .as(variable)
+          .containsExactly("2024-06-01", "2024-06-03");
+    }
   }
 
   @Test
