@@ -285,6 +285,7 @@ public final class Ingest implements AutoCloseable {
   public Answers answerFrom(RememberedAnswers store, StoredColumns columns) {
     remembered = store;
     committer.validateWith(store.records());
+    preparer.findHeldIn(() -> store.records().held(network -> true));
     sensors =
         new SensorService(
             store,
@@ -505,7 +506,7 @@ public final class Ingest implements AutoCloseable {
             && refused.reason() == ApiException.Reason.UNAVAILABLE
             && !(rows instanceof PutRows.Spilled)
             && rows.networks().stream().anyMatch(former::containsKey)
-        ? put(info, rows.renamed(former, PutSource.of(info.options()).origin()))
+        ? put(info, rows.renamed(former, PutSource.of(info).origin()))
         : CompletableFuture.failedFuture(failure);
   }
 
@@ -707,8 +708,8 @@ public final class Ingest implements AutoCloseable {
     try {
       // Rows in memory are counted already, and do not wait behind long puts.
       return rows instanceof PutRows.Spilled
-          ? memory.process(rows.columns(), () -> prepareCommit(rows, options))
-          : prepareCommit(rows, options);
+          ? memory.process(rows.columns(), () -> prepareCommit(rows, info))
+          : prepareCommit(rows, info);
     } catch (StoreException e) {
       if (overflow.canRedirect(options) && e.reason() == StoreException.Reason.FULL) {
         return null;
@@ -717,9 +718,10 @@ public final class Ingest implements AutoCloseable {
     }
   }
 
-  private PreparedCommit prepareCommit(PutRows rows, PutOptions options) {
+  private PreparedCommit prepareCommit(PutRows rows, PutInfo info) {
+    PutOptions options = info.options();
     return prepareCommit(
-        state -> preparer.prepare(state, rows, PutSource.of(options), options.dryRun()),
+        state -> preparer.prepare(state, rows, PutSource.of(info), options.dryRun()),
         options.dryRun());
   }
 

@@ -382,6 +382,12 @@ public enum PutCode implements Code {
       Remedy.of(
           "nothing was stored: get the rows with --raw (&.raw=true); if these are new readings, put them together with more unchanged rows, or first delete the stored ones",
           "upload values that were downloaded without adjustments; if these are new readings, upload them together with more unchanged rows")),
+  VALUES_LOOK_HELD(
+      Severity.ERROR,
+      "{count} of the values were never sent, but are held values that reads fill in ({example})",
+      Remedy.of(
+          "nothing was stored: get the rows with --raw (&.raw=true), and correct those",
+          "upload rows that were downloaded as they were sent, without held values")),
   VALUES_MAY_BE_ADJUSTED(
       Severity.WARNING,
       "{finding}",

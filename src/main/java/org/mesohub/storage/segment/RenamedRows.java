@@ -37,9 +37,10 @@ public final class RenamedRows {
   /**
    * @param changes whether the revert changes the versions of the row under some id
    * @param shown the columns in which reads show the cell of this id afterwards
+   * @param elsewhere those in which they show the cell of another id
    * @param counted whether the row counts as reverted under this id, which is so for at most one
    */
-  private record Share(boolean changes, Set<Column> shown, boolean counted) {}
+  private record Share(boolean changes, Set<Column> shown, Set<Column> elsewhere, boolean counted) {}
 
   static final RenamedRows NONE = new RenamedRows();
 
@@ -62,8 +63,12 @@ public final class RenamedRows {
               .findFirst();
       boolean changes =
           reverted.isPresent() || (reranks && !wanted.equals(row.shown(views.physical)));
-      wanted.forEach((key, shown) ->
-          shares.put(key, new Share(changes, shown, reverted.equals(Optional.of(key)))));
+      wanted.forEach((key, shown) -> {
+        var elsewhere = new HashSet<Column>();
+        wanted.values().forEach(elsewhere::addAll);
+        elsewhere.removeAll(shown);
+        shares.put(key, new Share(changes, shown, elsewhere, reverted.equals(Optional.of(key))));
+      });
     }
   }
 
@@ -166,6 +171,12 @@ public final class RenamedRows {
       changed.set(row, share != null && share.changes);
     }
     return changed;
+  }
+
+  /** Whether reads take a column, in any unit, from another id than that of a version. */
+  boolean isShownElsewhere(ObservationBatch rows, int row, Column column) {
+    Share share = shares.isEmpty() ? null : shares.get(RowKey.of(rows, row));
+    return share != null && share.elsewhere.stream().anyMatch(column::supersedes);
   }
 
   /** The columns that reads take from the id of a version; null if no other id has its row. */

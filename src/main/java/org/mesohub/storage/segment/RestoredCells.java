@@ -101,7 +101,7 @@ final class RestoredCells {
    *
    * @return whether there was one
    */
-  boolean addMissing(int key, RevertDiff.NeededCells needed) {
+  boolean addMissing(int key, NeededCells needed) {
     ObservationBatch from = batch.rows();
     int before = count;
     for (int column = 0; column < cells.length; column++) {

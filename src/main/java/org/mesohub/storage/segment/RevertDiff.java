@@ -67,11 +67,6 @@ public final class RevertDiff {
     void accept(ObservationBatch rows, int row, Column column);
   }
 
-  /** Tells the cells that a rule needs, if only as missing. */
-  public interface NeededCells {
-    boolean has(ObservationBatch rows, int row, Column column);
-  }
-
   private final NeededCells needed;
   private final List<Tombstone> physical;
   private final List<Tombstone> before;
@@ -184,6 +179,10 @@ public final class RevertDiff {
     var wanted = new VersionView(some, keys, picked(views.after, picks), rank);
     var shown = new VersionView(some, keys, picked(views.physical, picks), rank);
     var restored = new RestoredCells(some, wanted, shown, rank);
+    // A missing cell under one id would hide the value under another.
+    NeededCells neededHere =
+        (rows, row, column) ->
+            needed.has(rows, row, column) && !shared.isShownElsewhere(rows, row, column);
     Counts counts = Counts.NONE;
     long addedKeys = 0;
     for (int key = 0; key < keys.count(); key++) {
@@ -213,10 +212,8 @@ public final class RevertDiff {
       }
       Counts own = count(was, wanted, key, same);
       counts = shared.isCounted(some.rows(), keys.start(key)) ? counts.plus(own) : counts;
-      Set<Column> won = shared.shown(some.rows(), keys.start(key));
-      restored.add(key, won);
-      // A missing cell under one id would hide the value under another.
-      boolean isNeeded = won == null && restored.addMissing(key, needed);
+      restored.add(key, shared.shown(some.rows(), keys.start(key)));
+      boolean isNeeded = restored.addMissing(key, neededHere);
       if (isNeeded) {
         networks.add(some.rows().stationAt(keys.start(key)).network());
       }

@@ -1,5 +1,6 @@
 package org.mesohub.storage.segment;
 
+import org.mesohub.observation.Day;
 import static org.mesohub.storage.segment.ShownCells.NONE;
 
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ public final class SourceRemoval {
 
   private Set<StationKey> renamed = Set.of();
   private LongPredicate commits = commit -> true;
+  private NeededCells needed = NeededCells.NONE;
   private int nextGroup;
   private long correctedRows;
 
@@ -80,6 +82,12 @@ public final class SourceRemoval {
   /** Makes the source's versions of other commits count as another source's. */
   public SourceRemoval withCommits(LongPredicate replaced) {
     commits = replaced;
+    return this;
+  }
+
+  /** Makes a row with one of some cells stay, without the values of the source. */
+  public SourceRemoval withNeeded(NeededCells cells) {
+    needed = cells;
     return this;
   }
 
@@ -116,13 +124,24 @@ public final class SourceRemoval {
       int other = has(others, nextOther, rowKey) ? nextOther++ : NONE;
       int group = inputGroup(rowKey, keys);
       boolean included = own != NONE && networks.test(rowKey.station().network());
-      boolean deleted = included && group < 0 && other == NONE;
+      boolean isLeftEmpty = included && group < 0 && other == NONE;
+      boolean deleted = isLeftEmpty && !isNeeded(stored.rows(), all, key);
       keys.accept(rowKey, deleted);
       if (included && !deleted) {
         correct(new Row(all, key, replaced, own, others, other, group), corrections);
       }
     }
     return corrections.build();
+  }
+
+  private boolean isNeeded(ObservationBatch stored, ShownCells all, int key) {
+    for (int c = 0; c < all.columns().size(); c++) {
+      int version = all.version(c, key);
+      if (version != NONE && needed.has(stored, version, all.columns().get(c).column())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private ShownCells shown(VersionBatch versions, boolean replaced) {
@@ -163,7 +182,8 @@ public final class SourceRemoval {
       if (version == NONE
           || (row.group >= 0 && !cells.isPresent(version))
           || isInInput(row.group, cells.column())
-          || followsInput(row, cells.column())) {
+          || followsInput(row, cells.column())
+          || datesEmptyRow(row, cells.column())) {
         continue;
       }
       var cell = new Cell(cells, version, row.replaced.origin(version));
@@ -202,6 +222,11 @@ public final class SourceRemoval {
       }
     }
     return false;
+  }
+
+  /** Whether a column is the date of a row that stays only for a needed cell. */
+  private static boolean datesEmptyRow(Row row, Column column) {
+    return row.group < 0 && row.other == NONE && column.equals(Day.TABLE_DATE);
   }
 
   private boolean isInInput(int group, Column column) {

@@ -162,6 +162,32 @@ class EstimatesIT {
   }
 
   @Test
+  void an_estimate_outlasts_a_replacement_without_its_row() {
+    String put = "put - --network=replaced --station=A --source=dates --zone=America/Denver";
+    String kept = "date,air_temperature_maximum[Cel]\n2024-06-01,21\n";
+    cli.ok(put, kept + "2024-06-02,22\n2024-06-03,23\n");
+    estimate("replaced/A", "tmax", "2024-06-02", "25Cel");
+    for (int times = 0; times < 2; times++) {
+      cli.ok(put + " --replace-all", kept);
+      assertThat(days("replaced/A", "air_temperature.max", "max"))
+          .containsExactly("21.0", "25.0E", "NaN");
+      assertThat(cli.ok("get -f csv --raw -s replaced/A")).doesNotContain(",22", "2024-06-03\n");
+    }
+  }
+
+  @Test
+  void an_estimate_outlasts_the_revert_of_a_row_that_two_merged_stations_have() {
+    String put = "put - --network=merged --station=%s --source=%<s";
+    cli.ok(put.formatted("OLD"), "time," + AIR + "\n2024-06-02T12:00Z,10\n");
+    cli.ok(put.formatted("NEW"), "time,relative_humidity[%]\n2024-06-02T12:00Z,50\n");
+    cli.ok("station rename merged/OLD NEW");
+    estimate("merged/NEW", "temp", "2024-06-02T12:00Z", "20Cel");
+
+    cli.ok("revert --source=OLD --yes");
+    assertThat(cli.ok("get -f csv -s merged/NEW")).contains("Z,50,20,");
+  }
+
+  @Test
   void the_cell_of_an_estimate_never_replaces_a_value() {
     put("RACE", AIR, hour -> 10);
     cli.ok(

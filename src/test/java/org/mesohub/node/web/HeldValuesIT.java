@@ -1,5 +1,6 @@
 package org.mesohub.node.web;
 
+import org.mesohub.node.access.Client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -118,6 +119,15 @@ class HeldValuesIT {
       })
   void changes_equal_whole_reports(String command) {
     assertThat(result(command, "home")).hasSizeGreaterThan(1).isEqualTo(result(command, "whole"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-f csv", "-f csv --units english", "-f json -v temp,rh"})
+  void a_download_with_held_values_is_not_stored_as_if_they_were_sent(String options) {
+    var cli = new Client(node.port(), "");
+    String get = "get -n home --from 2024-05-02T06:00Z --to 2024-05-04 ";
+    assertThat(cli.refused("put -", cli.ok(get + options))).contains("held values", "--raw");
+    assertThat(cli.ok("put -", cli.ok(get + "--raw -f csv"))).startsWith("0 stored");
   }
 
   @Test

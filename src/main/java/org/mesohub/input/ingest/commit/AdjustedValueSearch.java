@@ -34,7 +34,7 @@ import org.mesohub.storage.segment.VersionBatch;
 import org.mesohub.storage.segment.VersionCursor;
 
 /**
- * Finds the {@link AdjustedValues} of puts, since most tables cannot mark them. It reads stored
+ * Finds the {@link DownloadSigns} of adjusted values, since most tables cannot mark them. It reads stored
  * rows only where a put corrects rows that an adjustment covers, or names a renamed station with
  * one. Blocks.
  */
@@ -44,12 +44,6 @@ final class AdjustedValueSearch {
 
   /** The age of the oldest row of a feed that sends the previous day. */
   private static final long FEED_DELAY_MICROS = 2 * Day.MICROS;
-
-  /** Tables that round or convert a value keep at least two decimals. */
-  private static final double STEP_MAX = 0.01;
-
-  /** An upper bound of the relative error of a float. */
-  private static final double FLOAT_ERROR = 2e-7;
 
   /**
    * An incoming column, and per row whether an adjustment covers it, whether it equals the stored
@@ -101,14 +95,14 @@ final class AdjustedValueSearch {
 
     Renames renames = store.at().edits().ledger().renames();
     PutTally.warnOfOtherStations(renames, rows, putOf, tallies);
-    if (Stream.of(tallies).anyMatch(tally -> tally.adjusted().caution() == null)) {
+    if (Stream.of(tallies).anyMatch(tally -> tally.download().caution() == null)) {
       Map<RowKey, Edit> covered =
           coveredOldRows(store.at().edits().rules(), changed.rows(), nowMicros);
       for (int row = 0; !covered.isEmpty() && row < rows.rows(); row++) {
         Edit edit = covered.get(RowKey.of(rows, row));
-        if (edit != null && tallies[putOf[row]].adjusted().caution() == null) {
+        if (edit != null && tallies[putOf[row]].download().caution() == null) {
           tallies[putOf[row]] =
-              tallies[putOf[row]].plus(new AdjustedValues(0, 0, "", Overlaps.putWarning(edit)));
+              tallies[putOf[row]].plus(DownloadSigns.ofCaution(Overlaps.putWarning(edit)));
         }
       }
     }
@@ -220,14 +214,7 @@ final class AdjustedValueSearch {
       for (int at = from; at < to; at++) {
         for (int row : matches.get(at)) {
           if (cells.isPresent(at) && given.isPresent(row)) {
-            double value = given.doubleAt(row);
-            double step =
-                given instanceof ColumnVector.Decimals
-                    ? Math.min(STEP_MAX, Decimal.toDouble(1, given.states()[row]))
-                    : 0;
-            equal[row] |=
-                Math.abs(value - conversion.apply(cells.doubleAt(at)))
-                    <= step / 2 + FLOAT_ERROR * Math.abs(value);
+            equal[row] |= DownloadSigns.shows(given, row, conversion.apply(cells.doubleAt(at)));
           }
         }
       }
@@ -242,19 +229,11 @@ final class AdjustedValueSearch {
     for (int row = 0; row < rows.rows(); row++) {
       PutTally tally = tallies[putOf[row]];
       if (column.has(row) && !column.adjusted[row]) {
-        tallies[putOf[row]] = tally.plus(new AdjustedValues(0, 1, "", null));
+        tallies[putOf[row]] = tally.plus(DownloadSigns.OTHER);
       } else if (column.has(row) && !column.raw[row]) {
-        String example = tally.adjusted().equal() == 0 ? example(column.cells, row) : "";
-        tallies[putOf[row]] = tally.plus(new AdjustedValues(1, 0, example, null));
+        String example = tally.download().equal() == 0 ? DownloadSigns.example(rows, column.cells, row) : "";
+        tallies[putOf[row]] = tally.plus(DownloadSigns.ofAdjusted(example));
       }
     }
-  }
-
-  private String example(ColumnVector cells, int row) {
-    return "%s of %s at %s"
-        .formatted(
-            cells.column().variable(),
-            rows.stationAt(row),
-            Instant.ofEpochMilli(rows.timeMicros()[row] / 1_000));
   }
 }

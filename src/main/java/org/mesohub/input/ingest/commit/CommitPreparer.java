@@ -110,6 +110,7 @@ public final class CommitPreparer {
   private final KnownKeys keyIndex;
 
   private final HotKeys hot;
+  private volatile Supplier<Map<StationKey, Set<Column>>> held = Map::of;
   private final RecentStations recent = new RecentStations();
 
   private final KeyIndexLoader indexLoader = new KeyIndexLoader(this::loadIndex, System::nanoTime);
@@ -146,6 +147,11 @@ public final class CommitPreparer {
     this.hot =
         new HotKeys(
             engine, e -> LOG.warn("the cached key index is unreadable and is discarded", e));
+  }
+
+  /** Sets the columns that are sent only when they change. Call it before any put. */
+  public void findHeldIn(Supplier<Map<StationKey, Set<Column>>> columns) {
+    held = columns;
   }
 
   ObjectIndex objectIndex() {
@@ -685,6 +691,11 @@ public final class CommitPreparer {
       }
       AdjustedValueSearch.count(
           new StoredVersions(engine, basis), rows, diff, putOf, tallies, nowMicros);
+      if (diff.counts().stream().anyMatch(put -> put.corrected() > 0)
+ && sources.stream().anyMatch(PutSource::mayHaveHeld)) {
+        HeldValueSearch.count(
+            new StoredVersions(engine, basis), rows, diff, putOf, tallies, held.get());
+      }
       MovedCoordinates.find(
           new StoredVersions(engine, basis),
           rows,

@@ -326,9 +326,9 @@ public final class PutGroupCommit {
   private static @Nullable ApiException refusal(
       List<PutJob> jobs, PreparedCommit prepared, int put) {
     String format = jobs.get(put).info().format();
-    ApiException adjusted = prepared.tallies().get(put).adjusted().refusal(format);
-    return adjusted != null
-        ? adjusted
+    ApiException download = prepared.tallies().get(put).download().refusal(format);
+    return download != null
+        ? download
         : ConflictReport.refusal(format, prepared.conflicts().get(put));
   }
 

@@ -16,7 +16,7 @@ public record PutJob(
     @Nullable PreparedCommit early,
     CompletableFuture<PutOutcome> done) {
   PutSource source() {
-    return PutSource.of(info.options());
+    return PutSource.of(info);
   }
 
   void fail(RuntimeException failure) {

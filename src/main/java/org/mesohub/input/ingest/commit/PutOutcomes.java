@@ -41,7 +41,7 @@ public final class PutOutcomes {
         days != null
                 && tally.changes()
                 && tally.unchanged() == 0
-                && AdjustedValues.mayBeDownload(info.format())
+                && DownloadSigns.mayBeDownload(info.format())
             ? job.rows().extent(days)
             : null;
     return of(info, tally, commit, false, "", all.withExtent(extent));

@@ -21,7 +21,7 @@ public record PutTally(
     long unchanged,
     long corrected,
     long future,
-    AdjustedValues adjusted,
+    DownloadSigns download,
     SourceRepeats.Counts repeated,
     List<Notice> remarks) {
   private static final int REMARKS_MAX = 5;
@@ -34,14 +34,14 @@ public record PutTally(
         unchanged,
         corrected,
         future,
-        AdjustedValues.NONE,
+        DownloadSigns.NONE,
         SourceRepeats.Counts.NONE,
         List.of());
   }
 
-  PutTally plus(AdjustedValues more) {
+  PutTally plus(DownloadSigns more) {
     return new PutTally(
-        stored, unchanged, corrected, future, adjusted.plus(more), repeated, remarks);
+        stored, unchanged, corrected, future, download.plus(more), repeated, remarks);
   }
 
   /** Rows that were left out as repetitions count as unchanged. */
@@ -51,7 +51,7 @@ public record PutTally(
         unchanged + more.dropped(),
         corrected,
         future,
-        adjusted,
+        download,
         repeated.plus(more),
         remarks);
   }
@@ -63,7 +63,7 @@ public record PutTally(
             unchanged + counts.unchanged(),
             corrected + counts.corrected() - counts.extended(),
             future + moreFuture,
-            adjusted,
+            download,
             repeated,
             remarks);
     return counts.extended() == 0 ? sum : sum.warned(PutCode.ROWS_EXTENDED.of());
@@ -87,7 +87,7 @@ public record PutTally(
         unchanged,
         corrected,
         future,
-        adjusted,
+        download,
         repeated,
         Stream.concat(remarks.stream(), Stream.of(notice)).toList());
   }
@@ -132,7 +132,7 @@ public record PutTally(
   }
 
   List<Notice> warnings(String format) {
-    return Stream.of(adjusted.warnings(format), RepeatedValues.notices(repeated), remarks)
+    return Stream.of(download.warnings(format), RepeatedValues.notices(repeated), remarks)
         .flatMap(List::stream)
         .toList();
   }

@@ -133,6 +133,7 @@ public record SourceCleanup(
       var removal =
           new SourceRemoval(source, Long.MAX_VALUE, windows, stored.rank(), puts::hasNetwork)
               .withCommits(puts::hasCommit)
+              .withNeeded(new EstimatedCells(state.edits().rules()))
               .withRenamed(state.edits().ledger().renames().renamed());
       for (Map.Entry<Day, DayEntry> entry : state.days().entrySet()) {
         Day day = entry.getKey();

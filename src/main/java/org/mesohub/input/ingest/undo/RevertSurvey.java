@@ -1,5 +1,6 @@
 package org.mesohub.input.ingest.undo;
 
+import org.mesohub.input.ingest.commit.EstimatedCells;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;

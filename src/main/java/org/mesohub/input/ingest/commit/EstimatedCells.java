@@ -1,4 +1,4 @@
-package org.mesohub.input.ingest.undo;
+package org.mesohub.input.ingest.commit;
 
 import java.util.List;
 import java.util.Set;
@@ -9,10 +9,10 @@ import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.rules.Rules;
 import org.mesohub.observation.rules.Target;
 import org.mesohub.observation.station.Change;
-import org.mesohub.storage.segment.RevertDiff;
+import org.mesohub.storage.segment.NeededCells;
 
 /** The cells for which the estimates among some rules stand in. */
-record EstimatedCells(Rules rules) implements RevertDiff.NeededCells {
+public record EstimatedCells(Rules rules) implements NeededCells {
   @Override
   public boolean has(ObservationBatch rows, int row, Column column) {
     if (!rules.hasEstimates()) {
