@@ -57,7 +57,7 @@ final class BlindSpots {
     var notes = new ArrayList<String>();
     var unexplained = new LinkedHashSet<>(blind);
     covered.stream()
-        .filter(one -> facts.down().contains(one.cluster()))
+        .filter(one -> facts.down().contains(one.cluster()) && one.unreadable())
         .forEach(one -> unexplained.remove(one.station()));
     if (!unexplained.isEmpty()) {
       String text =

@@ -178,7 +178,7 @@ final class Evaluator {
     List<String> unmatched = coverage.unmatched();
     var down = new TreeSet<>(seen.down());
     if (!selection.equals(Selection.ALL) && unmatched.isEmpty()) {
-      Set<String> watched = covered.stream().map(Health::cluster).collect(Collectors.toSet());
+      Set<String> watched = covered.stream().filter(Health::unreadable).map(Health::cluster).collect(Collectors.toSet());
       down.removeIf(
           peer -> !watched.contains(peer) && !ledger.firing().containsKey(PeerOutages.key(peer)));
     }
@@ -189,7 +189,7 @@ final class Evaluator {
     UnaryOperator<StationKey> currentId = key -> round.renames().current(withCurrentNetwork(key));
     Map<StationKey, Long> starts = machine.starts(ledger, currentId);
     var position = machine.position(rule, ledger, covered, currentId, time.now());
-    ValueReader values = values(position, covered, starts, round.version(), seen.down());
+    ValueReader values = values(position, covered, starts, round.version(), seen.unreached());
     var gone = new HashSet<>(starts.keySet());
     seen.stations().forEach(one -> gone.remove(one.station()));
     var failures = new TreeMap<>(unlisted(gone, selection, round));

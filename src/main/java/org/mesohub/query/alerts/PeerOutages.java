@@ -1,5 +1,6 @@
 package org.mesohub.query.alerts;
 
+import org.mesohub.weather.overview.Health;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
@@ -68,10 +69,12 @@ final class PeerOutages {
     return AlertStation.newBuilder().setCluster(cluster).setDetail(detail).build();
   }
 
-  /** The last period in which a peer may have accepted no rows. */
-  Judge.Outage last(String cluster, long now) {
-    TimeRange outage = outages.get(cluster);
-    return outage == null
+  /** The last period in which the peer of a station may have accepted no rows. */
+  Judge.Outage last(Health station, RuleMachine.Facts facts) {
+    TimeRange outage = outages.get(station.cluster());
+    long now = facts.now();
+    boolean isCarried = facts.down().contains(station.cluster()) && !station.unreadable();
+    return outage == null || isCarried
         ? Judge.Outage.NONE
         : new Judge.Outage(outage.toMicros() - outage.fromMicros(), now - outage.toMicros());
   }

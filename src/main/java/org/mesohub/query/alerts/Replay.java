@@ -84,7 +84,7 @@ final class Replay {
       return result.addNotes("the findings that were open on past days are not recorded").build();
     }
     unread.addAll(evaluator.unlisted(new HashSet<>(), coverage.selection(), round).keySet());
-    stations.removeIf(one -> down.contains(one.cluster()));
+    stations.removeIf(one -> down.contains(one.cluster()) && one.unreadable());
     stations.forEach(one -> unread.add(one.station()));
     stations.removeIf(one -> one.unreadable() || cost(one) > STATION_COST_MAX);
     readInGroups(stations);

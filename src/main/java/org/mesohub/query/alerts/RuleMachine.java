@@ -220,7 +220,7 @@ final class RuleMachine {
         continue;
       }
       Judge.Outage outage =
-          station.cluster().isEmpty() ? facts.outage() : peers.last(station.cluster(), facts.now());
+          station.cluster().isEmpty() ? facts.outage() : peers.last(station, facts);
       boolean again = rule.when().equals(AlertSettings.SUSPECT) && suspects.hasFurther(station);
       Change change =
           judge.judge(

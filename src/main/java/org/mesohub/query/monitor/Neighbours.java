@@ -23,16 +23,16 @@ final class Neighbours {
     own.stations().stream()
         .filter(one -> one.lastMicros() >= from)
         .forEach(one -> available.put(one.key(), one.extendedListing()));
-    Set<String> down = peers.down();
+    Predicate<Survey.Entry> unread = peers.unread();
     Set<String> unlisted = peers.down();
     peers
         .stations()
         .forEach((key, one) -> {
-          if (one.listing().hasRows()) {
+          if (one.listing().hasRows() && unread.test(one)) {
             unlisted.remove(one.cluster());
           }
           if (one.listing().lastMicros() >= from) {
-            (down.contains(one.cluster()) ? missing : available)
+            (unread.test(one) ? missing : available)
                 .merge(
                     key,
                     one.listing(),

@@ -1,5 +1,6 @@
 package org.mesohub.query.monitor;
 
+import java.util.function.Predicate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,7 +128,8 @@ final class PeerMonitor implements AutoCloseable {
     }
     if (tookNanos > SLOW_NANOS
         && isUsable(reuseNanos())
-        && reads.routes().down().equals(last.survey.down())) {
+        && reads.routes().down().equals(last.survey.down())
+ && reads.routes().unreached().equals(last.survey.unreached())) {
       return last;
     }
     long begun = System.nanoTime();
@@ -172,10 +174,11 @@ final class PeerMonitor implements AutoCloseable {
   private void follow(Survey survey, long nowMicros) {
     version++;
     Set<String> down = survey.down();
+    Predicate<Survey.Entry> unread = survey.unread();
     var readable = new HashMap<>(survey.stations());
     readable
         .values()
-        .removeIf(one -> one.cluster().isEmpty() ? !down.isEmpty() : down.contains(one.cluster()));
+        .removeIf(one -> one.cluster().isEmpty() ? !down.isEmpty() : unread.test(one));
     tracks.keySet().retainAll(readable.keySet());
     var rules = survey.rules().stream().collect(Collectors.groupingBy(Edit::station));
     for (Survey.Entry station : readable.values()) {

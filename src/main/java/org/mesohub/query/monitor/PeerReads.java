@@ -1,5 +1,6 @@
 package org.mesohub.query.monitor;
 
+import java.util.function.Predicate;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -143,14 +143,14 @@ final class PeerReads {
     return new Survey(down.routes(), remembered(down), List.of(), down.failed());
   }
 
-  /** The stations of the clusters that are down. */
+  /** The stations that can no longer be read. */
   private Map<StationKey, Entry> remembered(Survey known) {
-    Set<String> down = known.down();
+    Predicate<Entry> unread = known.unread();
     var stations = new HashMap<>(last.stations());
     stations
         .values()
         .removeIf(one ->
-            !down.contains(one.cluster())
+            !unread.test(one)
                 || !known.holders(one.listing().key().network()).contains(one.cluster()));
     return stations;
   }
@@ -228,6 +228,7 @@ final class PeerReads {
   private void addStoredIds(
       Survey known, Map<StationKey, String> origins, Map<StationKey, Entry> stations) {
     Set<String> down = known.down();
+    Predicate<Entry> unread = known.unread();
     for (KnownHoldings held : store.federation().holdings()) {
       for (var network : held.stations().entrySet()) {
         if (down.contains(held.cluster()) && (!anonymous || known.isOpen(network.getKey()))) {
@@ -239,7 +240,10 @@ final class PeerReads {
             var unknown =
                 new Listing(
                     key, Description.NONE, 0, 0, 0, List.of(), List.of(), RecordHistory.NONE);
-            stations.putIfAbsent(key, new Entry(unknown, cluster));
+            var entry = new Entry(unknown, cluster);
+            if (!down.contains(cluster) || unread.test(entry)) {
+              stations.putIfAbsent(key, entry);
+            }
           }
         }
       }
@@ -353,7 +357,7 @@ final class PeerReads {
     List<String> others =
         failures.stream()
             .map(PeerOutcome::cluster)
-            .filter(cluster -> !known.down().contains(cluster))
+            .filter(cluster -> !known.unreached().contains(cluster))
             .toList();
     if (!others.isEmpty()) {
       throw new Incomplete(others);
@@ -381,8 +385,8 @@ final class PeerReads {
       try {
         return result.get(POLL_MS, TimeUnit.MILLISECONDS);
       } catch (TimeoutException e) {
-        SortedSet<String> lost = routes().down();
-        lost.removeAll(known.down());
+        Set<String> lost = routes().unreached();
+        lost.removeAll(known.unreached());
         if (!lost.isEmpty()) {
           result.completeExceptionally(new Incomplete(List.copyOf(lost)));
         }

@@ -1,5 +1,6 @@
 package org.mesohub.query.monitor;
 
+import java.util.function.BiPredicate;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -60,6 +61,31 @@ record Survey(
         .filter(network -> holders(network).contains(QualifiedName.owner(network)))
         .forEach(network -> down.add(QualifiedName.owner(network)));
     return down;
+  }
+
+  /** Those that are {@link #down} and have no working route at all. */
+  Set<String> unreached() {
+    Set<String> unreached = down();
+    routes.stream().filter(this::works).forEach(route -> unreached.remove(route.cluster));
+    return unreached;
+  }
+
+  /** Tells whether a cluster's own network has a working route, even if its others have none. */
+  BiPredicate<String, String> carried() {
+    Set<String> unreached = unreached();
+    Set<String> reachable = reachableNetworks();
+    return (cluster, network) ->
+        !unreached.contains(cluster)
+            && QualifiedName.owner(network).equals(cluster)
+            && reachable.contains(network);
+  }
+
+  /** Tells the stations that cannot be read. */
+  Predicate<Entry> unread() {
+    Set<String> down = down();
+    BiPredicate<String, String> isCarried = carried();
+    return one ->
+        down.contains(one.cluster) && !isCarried.test(one.cluster, one.listing.key().network());
   }
 
   Set<String> networks(Predicate<Route> of) {

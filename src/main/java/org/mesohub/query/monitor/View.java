@@ -1,5 +1,6 @@
 package org.mesohub.query.monitor;
 
+import java.util.function.BiPredicate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -18,12 +19,14 @@ final class View {
   final Board own;
   private final PeerMonitor.Peers peers;
   private final Set<String> down;
+  private final Predicate<Survey.Entry> isUnread;
   private final Collection<Status> stations;
 
   View(Board own, PeerMonitor.Peers peers) {
     this.own = own;
     this.peers = peers;
     this.down = peers.survey().down();
+    this.isUnread = peers.survey().unread();
     this.stations = peers.survey().stations().isEmpty() ? own.stations() : joined();
   }
 
@@ -33,7 +36,7 @@ final class View {
     all.putAll(peers.read());
     var values = new Current.Factory();
     for (Survey.Entry one : peers.survey().stations().values()) {
-      if (down.contains(one.cluster())) {
+      if (isUnread.test(one)) {
         var unread = new TrackedStation(one.listing(), own.timeMicros(), 0);
         if (one.listing().hasRows()) {
           unread.fail("its cluster does not respond");
@@ -72,15 +75,17 @@ final class View {
   StationStatus report(Status station, @Nullable Checked checked, Predicate<String> evidence) {
     var report = StationStatus.of(station, checked, evidence, own.timeMicros());
     Survey.Entry entry = peers.survey().stations().get(station.key());
-    return entry == null ? report : report.at(entry.cluster(), down.contains(entry.cluster()));
+    return entry == null ? report : report.at(entry.cluster(), isUnread.test(entry));
   }
 
   /** The clusters that are down and may hold one of some networks. */
   List<String> down(Predicate<String> networks) {
+    BiPredicate<String, String> isCarried = peers.survey().carried();
     return down.stream()
         .filter(cluster -> {
           Set<String> held = peers.survey().networks(route -> route.cluster().equals(cluster));
-          return held.isEmpty() || held.stream().anyMatch(networks);
+          return held.isEmpty()
+              || held.stream().filter(one -> !isCarried.test(cluster, one)).anyMatch(networks);
         })
         .toList();
   }

@@ -137,6 +137,22 @@ class PartnerRoutesIT {
     eventually("bypassed", () -> assertThat(keys("farm", ROWS + " -n valley,soil")).hasSize(4));
     assertThat(all.refused("farm", ROWS)).contains("lab");
     assertThat(all.refused("farm", "stations")).contains("lab");
+
+    assertThat(all.run("farm", "overview -n valley,soil -f csv"))
+        .contains("valley@lab,V", "soil@lab,S")
+        .doesNotContain("unavailable");
+    all.run(
+        "farm",
+        "alerts frost --set air_temperature<0Cel --network soil@lab,rio@lab --webhook http://127.0.0.1:"
+            + FreePorts.one());
+    String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+    all.put("lab", HEADER, "soil,COLD," + now + ",-5");
+    eventually(
+        "the alert by way of the hub",
+        () -> assertThat(all.run("farm", "alerts --json")).contains("\"COLD\""));
+    all.run("farm", "alerts frost --remove");
+    all.run("lab", "delete -s soil/COLD --yes");
+
     all.add("farm", "lab");
     all.awaitCurrent("farm", "lab");
   }
