@@ -1,5 +1,6 @@
 package org.mesohub.observation.station;
 
+import java.util.stream.Collectors;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -10,10 +11,12 @@ import org.mesohub.observation.StationSelector;
 /** The stations that some selectors name; no selectors name every station. Immutable. */
 public final class NamedStations {
   private final Set<StationSelector> selectors;
+  private final Set<String> ids;
   private final Renames renames;
 
   private NamedStations(Set<StationSelector> selectors, Renames renames) {
     this.selectors = selectors;
+    this.ids = selectors.stream().map(StationSelector::station).collect(Collectors.toSet());
     this.renames = renames;
   }
 
@@ -36,16 +39,19 @@ public final class NamedStations {
   }
 
   public boolean includes(StationKey station) {
-    return isAll() || names(station) || renames.idsOf(station).stream().anyMatch(this::names);
+    return isAll() || names(station)
+ || (!renames.isEmpty() && renames.idsOf(station).stream().anyMatch(this::names));
   }
 
   /** Whether a station is included by one of the ids that its history has. */
   public boolean includes(StationKey current, RecordHistory history) {
-    return isAll() || history.keys(current).anyMatch(this::includes);
+    return includes(current)
+        || (!history.formerIds().isEmpty() && history.keys(current).anyMatch(this::includes));
   }
 
   private boolean names(StationKey id) {
-    return selectors.contains(new StationSelector("", id.station()))
-        || selectors.contains(new StationSelector(id.network(), id.station()));
+    return ids.contains(id.station())
+        && (selectors.contains(new StationSelector("", id.station()))
+            || selectors.contains(new StationSelector(id.network(), id.station())));
   }
 }

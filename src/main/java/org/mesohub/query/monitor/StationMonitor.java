@@ -336,9 +336,8 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   private List<Status> select(
       OverviewRequest request, View view, Predicate<String> networks, Predicate<Status> filter) {
     StoredCopies copies = copies();
-    return view.visible(networks)
+    return view.visible(networks, filter)
         .filter(one -> !(copies.isDeleted(one.key().network()) && view.isOnlyStored(one.key())))
-        .filter(filter)
         .map(new Withholding(request.disclosures())::of)
         .toList();
   }

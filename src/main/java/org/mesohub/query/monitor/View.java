@@ -53,7 +53,13 @@ final class View {
 
   /** Those of some networks that are not retired, in key order. */
   Stream<Status> visible(Predicate<String> networks) {
+    return visible(networks, any -> true);
+  }
+
+  /** The same among those that pass a test, which comes first. */
+  Stream<Status> visible(Predicate<String> networks, Predicate<Status> wanted) {
     return stations.stream()
+        .filter(wanted)
         .filter(one -> networks.test(one.key().network()))
         .filter(one -> !one.listing().isRetiredAt(own.timeMicros()));
   }

@@ -33,7 +33,9 @@ final class DailyModel {
 
   private final int firstDay;
 
-  /** The {@link #medianResidual} of each fitted day, which a search asks for many times. */
+  /** The {@link #residual} and {@link #medianResidual} of each fitted day, which searches ask for often. */
+  private final double[] residuals;
+
   private final double[] medians;
 
   /** Fits the days {@code from} to {@code to - 1}. */
@@ -64,19 +66,26 @@ final class DailyModel {
       }
       usual[i] = Sample.median(own);
     }
-    covariance = covariance(from, to);
     firstDay = from;
-    medians = IntStream.range(from, to).mapToDouble(this::medianAnomaly).toArray();
+    var fitted = new double[to - from][];
+    Arrays.setAll(fitted, day -> anomalies(from + day));
+    covariance = covariance(fitted);
+    residuals = new double[fitted.length];
+    medians = new double[fitted.length];
+    for (int day = 0; day < fitted.length; day++) {
+      residuals[day] = weighted(fitted[day]);
+      medians[day] = median(fitted[day]);
+    }
   }
 
   boolean isFittedTo(int from, int to) {
     return firstDay == from && medians.length == to - from;
   }
 
-  private double[][] covariance(int from, int to) {
+  private double[][] covariance(double[][] fitted) {
     int size = predictors.length;
-    var anomalies = new double[to - from][];
-    Arrays.setAll(anomalies, day -> filled(anomalies(from + day)));
+    var anomalies = new double[fitted.length][];
+    Arrays.setAll(anomalies, day -> filled(fitted[day].clone()));
     var sums = new double[size][size];
     var change = new double[size];
     int count = 1;
@@ -130,11 +139,13 @@ final class DailyModel {
       solution[i] = has && i < used.length ? 1 : 0;
     }
     for (int pivot = 0; pivot < size; pivot++) {
+      double[] top = matrix[pivot];
       for (int row = 0; row < size; row++) {
-        if (row != pivot) {
-          double factor = matrix[row][pivot] / matrix[pivot][pivot];
+        double[] own = matrix[row];
+        if (row != pivot && own[pivot] != 0) {
+          double factor = own[pivot] / top[pivot];
           for (int column = pivot; column < size; column++) {
-            matrix[row][column] -= factor * matrix[pivot][column];
+            own[column] -= factor * top[column];
           }
           solution[row] -= factor * solution[pivot];
         }
@@ -159,7 +170,11 @@ final class DailyModel {
 
   /** How much higher than usual the series is on a day; NaN if unknown. */
   double residual(int day) {
-    double[] anomalies = anomalies(day);
+    int index = day - firstDay;
+    return index >= 0 && index < residuals.length ? residuals[index] : weighted(anomalies(day));
+  }
+
+  private double weighted(double[] anomalies) {
     if (anomalies.length == 0) {
       return Double.NaN;
     }
@@ -178,11 +193,10 @@ final class DailyModel {
   /** As {@link #residual}, by the median of the neighbours: a few faulty ones cannot move it. */
   double medianResidual(int day) {
     int index = day - firstDay;
-    return index >= 0 && index < medians.length ? medians[index] : medianAnomaly(day);
+    return index >= 0 && index < medians.length ? medians[index] : median(anomalies(day));
   }
 
-  private double medianAnomaly(int day) {
-    double[] anomalies = anomalies(day);
+  private double median(double[] anomalies) {
     return Sample.median(Arrays.copyOf(anomalies, Math.min(anomalies.length, used.length)));
   }
 

@@ -54,6 +54,11 @@ final class OffsetSearch {
   /** The residuals of the days that the windows and their baselines may cover. */
   private final double[] residuals;
 
+  /** The lowest and the highest of the {@link #residuals} that a baseline may have. */
+  private double lowest = Double.POSITIVE_INFINITY;
+
+  private double highest = Double.NEGATIVE_INFINITY;
+
   private final double strictness;
 
   /** Whether the site explains values that are too low. */
@@ -71,6 +76,8 @@ final class OffsetSearch {
     residuals = new double[Math.min(differences.days, from + 3 * BASELINE_DAYS)];
     for (int day = Math.max(0, from - BASELINE_DAYS); day < residuals.length; day++) {
       residuals[day] = residual.applyAsDouble(day);
+      lowest = residuals[day] < lowest ? residuals[day] : lowest;
+      highest = residuals[day] > highest ? residuals[day] : highest;
     }
   }
 
@@ -107,7 +114,7 @@ final class OffsetSearch {
   }
 
   private void scan(int from, int to, List<Candidate> found) {
-    for (int day = from; day < to; day++) {
+    for (int day = from; day < to && isShift(highest - lowest); day++) {
       for (int length : WINDOW_DAYS) {
         Candidate candidate = test(day, day + length);
         if (candidate != null) {
@@ -115,6 +122,10 @@ final class OffsetSearch {
         }
       }
     }
+  }
+
+  private boolean isShift(double difference) {
+    return Math.abs(difference) / scale >= LIMIT_MIN;
   }
 
   static boolean hasBaseline(double[] level) {
@@ -128,6 +139,9 @@ final class OffsetSearch {
     Sample window = Sample.of(residuals, from, to);
     if (window.count() < 0.55 * (to - from) || Math.abs(window.mean()) < 0.1 * scale) {
       return null;
+    }
+    if (!isShift(Math.max(highest - window.mean(), window.mean() - lowest))) {
+      return null; // no baseline can be far enough from it
     }
     Sample before = Sample.of(residuals, from - BASELINE_DAYS, from);
     Sample after = Sample.of(residuals, to, to + BASELINE_DAYS);
@@ -158,7 +172,7 @@ final class OffsetSearch {
       int from, int to, Sample window, Sample baseline, double factor, boolean ambiguous) {
     double shift = window.mean() - baseline.mean();
     double size = Math.abs(shift) / scale;
-    if (size < LIMIT_MIN || (shift < 0 && mayBeDry)) {
+    if (!isShift(shift) || (shift < 0 && mayBeDry)) {
       return null;
     }
     double growth =
@@ -221,14 +235,14 @@ final class OffsetSearch {
   private int lastFaulty(int start, int direction, double base, double shift) {
     int best = start - direction;
     double sum = 0;
-    double highest = 0;
+    double most = 0;
     for (int day = start;
-        day >= 0 && day < differences.days && sum > highest - 2;
+        day >= 0 && day < differences.days && sum > most - 2;
         day += direction) {
       double share = (residual.applyAsDouble(day) - base) / shift;
       sum += Double.isNaN(share) ? -0.1 : Math.clamp(share, -1, 1.5) - 0.5;
-      if (sum > highest) {
-        highest = sum;
+      if (sum > most) {
+        most = sum;
         best = day;
       }
     }

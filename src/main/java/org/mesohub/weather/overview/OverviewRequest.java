@@ -173,9 +173,9 @@ public record OverviewRequest(
     var words = new SearchWords(search);
     BoundingBox box = selection.bbox();
     return station ->
-        (selection.networks().isEmpty() || selection.networks().contains(station.key().network()))
+        named.includes(station.key(), station.listing().history())
+            && (selection.networks().isEmpty() || selection.networks().contains(station.key().network()))
             && knows(station.key())
-            && named.includes(station.key(), station.listing().history())
             && (box == null || box.contains(station.longitude(), station.latitude()))
             && (search.isBlank()
                 || words.matches(

@@ -60,19 +60,18 @@ final class DerivedSensors {
 
   /** A station's variables, and the requested ones that may be derived from them. */
   static List<String> available(Sensor.Wanted wanted, Site site) {
-    if (wanted.derived().isEmpty()) {
-      return site.variables();
+    List<String> all = site.variables();
+    for (Derived one : wanted.derived()) {
+      if (!all.contains(one.variable()) && !sufficient(one, site.variables()).isEmpty()) {
+        all = Stream.concat(all.stream(), Stream.of(one.variable())).toList();
+      }
     }
-    Stream<String> derivable =
-        wanted.derived().stream()
-            .filter(one -> !sufficient(one, site.variables()).isEmpty())
-            .map(Derived::variable);
-    return Stream.concat(site.variables().stream(), derivable).toList();
+    return all;
   }
 
   /** Whether a station lacks a requested variable that it can derive. */
   static boolean derivesAny(Sensor.Wanted wanted, Site site) {
-    return !site.variables().containsAll(available(wanted, site));
+    return available(wanted, site).size() > site.variables().size();
   }
 
   /** A sensor of statistics whose values were derived. */
@@ -104,6 +103,10 @@ final class DerivedSensors {
       if (isObserved(observed, id) || (request.isAnyAge() && site.variables().contains(id))) {
         continue;
       }
+      List<Sensor> used = from(derived, inputs);
+      if (used.isEmpty()) {
+        continue;
+      }
       ColumnVector cells = derive(request, site, derived, inputs);
       if (IntStream.range(0, inputs.rows).anyMatch(cells::isPresent)) {
 
@@ -113,7 +116,7 @@ final class DerivedSensors {
                 1,
                 true,
                 cells.column(),
-                from(derived, inputs));
+                used);
         series = series.with(sensor, cells);
         series.inheritAdjusted(inputs);
       }

@@ -1,5 +1,6 @@
 package org.mesohub.weather.statistics.precipitation;
 
+import org.mesohub.storage.scan.aggregate.RunBounds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -293,12 +294,22 @@ public final class Reports {
 
   /** As {@link #unitOfFirst}, without the dry hours that METAR texts imply. */
   public @Nullable String storedUnitOfFirst(int from, int to) {
-    for (int row = from; row < to; row++) {
-      for (Stored column : stored) {
-        if (vectors.get(column.position).isPresent(row)) {
-          return vectors.get(column.position).column().unit();
-        }
+    String unit = null;
+    int first = to;
+    for (Stored column : stored) {
+      ColumnVector cells = vectors.get(column.position);
+      byte[] states = cells.states();
+      int row = from;
+      while (row < first && states[row] < 0) {
+        row = RunBounds.end(states, row, first);
       }
+      if (row < first) {
+        first = row;
+        unit = cells.column().unit();
+      }
+    }
+    if (unit != null) {
+      return unit;
     }
     for (int kind = kinds.size() - 1; kind >= 0 && isDrySynop(kinds.get(kind)); kind--) {
       if (Arrays.stream(millimetres[kind], from, to).anyMatch(amount -> amount == 0)) {
