@@ -1,10 +1,10 @@
 package org.mesohub.observation.station;
 
-import java.util.stream.Collectors;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 
@@ -39,8 +39,9 @@ public final class NamedStations {
   }
 
   public boolean includes(StationKey station) {
-    return isAll() || names(station)
- || (!renames.isEmpty() && renames.idsOf(station).stream().anyMatch(this::names));
+    return isAll()
+        || names(station)
+        || (!renames.isEmpty() && renames.idsOf(station).stream().anyMatch(this::names));
   }
 
   /** Whether a station is included by one of the ids that its history has. */

@@ -178,7 +178,11 @@ final class Evaluator {
     List<String> unmatched = coverage.unmatched();
     var down = new TreeSet<>(seen.down());
     if (!selection.equals(Selection.ALL) && unmatched.isEmpty()) {
-      Set<String> watched = covered.stream().filter(Health::unreadable).map(Health::cluster).collect(Collectors.toSet());
+      Set<String> watched =
+          covered.stream()
+              .filter(Health::unreadable)
+              .map(Health::cluster)
+              .collect(Collectors.toSet());
       down.removeIf(
           peer -> !watched.contains(peer) && !ledger.firing().containsKey(PeerOutages.key(peer)));
     }

@@ -1,6 +1,5 @@
 package org.mesohub.query.alerts;
 
-import org.mesohub.weather.overview.Health;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,6 +9,7 @@ import org.mesohub.api.config.AlertSettings.Rule;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.AlertStation;
+import org.mesohub.weather.overview.Health;
 
 /**
  * The outages of peers as one rule has seen them, and their alerts. Pure; times are microseconds.

@@ -1,6 +1,5 @@
 package org.mesohub.query.monitor;
 
-import java.util.function.Predicate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -129,7 +129,7 @@ final class PeerMonitor implements AutoCloseable {
     if (tookNanos > SLOW_NANOS
         && isUsable(reuseNanos())
         && reads.routes().down().equals(last.survey.down())
- && reads.routes().unreached().equals(last.survey.unreached())) {
+        && reads.routes().unreached().equals(last.survey.unreached())) {
       return last;
     }
     long begun = System.nanoTime();
@@ -176,9 +176,7 @@ final class PeerMonitor implements AutoCloseable {
     Set<String> down = survey.down();
     Predicate<Survey.Entry> unread = survey.unread();
     var readable = new HashMap<>(survey.stations());
-    readable
-        .values()
-        .removeIf(one -> one.cluster().isEmpty() ? !down.isEmpty() : unread.test(one));
+    readable.values().removeIf(one -> one.cluster().isEmpty() ? !down.isEmpty() : unread.test(one));
     tracks.keySet().retainAll(readable.keySet());
     var rules = survey.rules().stream().collect(Collectors.groupingBy(Edit::station));
     for (Survey.Entry station : readable.values()) {

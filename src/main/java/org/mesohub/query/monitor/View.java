@@ -1,10 +1,10 @@
 package org.mesohub.query.monitor;
 
-import java.util.function.BiPredicate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,12 @@
 package org.mesohub.query.question;
 
-import org.mesohub.observation.rules.Target;
-import org.jspecify.annotations.Nullable;
-import java.util.HashSet;
-import java.util.Set;
 import io.vertx.core.Future;
 import java.time.ZoneId;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
@@ -17,6 +16,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.rules.Target;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.query.context.ReadContext;

@@ -40,7 +40,8 @@ public final class RenamedRows {
    * @param elsewhere those in which they show the cell of another id
    * @param counted whether the row counts as reverted under this id, which is so for at most one
    */
-  private record Share(boolean changes, Set<Column> shown, Set<Column> elsewhere, boolean counted) {}
+  private record Share(
+      boolean changes, Set<Column> shown, Set<Column> elsewhere, boolean counted) {}
 
   static final RenamedRows NONE = new RenamedRows();
 

@@ -1,6 +1,5 @@
 package org.mesohub.storage.segment;
 
-import org.mesohub.observation.Day;
 import static org.mesohub.storage.segment.ShownCells.NONE;
 
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;

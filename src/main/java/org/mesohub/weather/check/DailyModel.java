@@ -33,7 +33,10 @@ final class DailyModel {
 
   private final int firstDay;
 
-  /** The {@link #residual} and {@link #medianResidual} of each fitted day, which searches ask for often. */
+  /**
+   * The {@link #residual} and {@link #medianResidual} of each fitted day, which searches ask for
+   * often.
+   */
   private final double[] residuals;
 
   private final double[] medians;

@@ -236,9 +236,7 @@ final class OffsetSearch {
     int best = start - direction;
     double sum = 0;
     double most = 0;
-    for (int day = start;
-        day >= 0 && day < differences.days && sum > most - 2;
-        day += direction) {
+    for (int day = start; day >= 0 && day < differences.days && sum > most - 2; day += direction) {
       double share = (residual.applyAsDouble(day) - base) / shift;
       sum += Double.isNaN(share) ? -0.1 : Math.clamp(share, -1, 1.5) - 0.5;
       if (sum > most) {

@@ -7,7 +7,8 @@ import java.util.Set;
 /**
  * How the stations of all clusters are reporting.
  *
- * @param down the clusters that do not respond, whose known stations are {@link Health#unreadable} unless a hub carries them
+ * @param down the clusters that do not respond, whose known stations are {@link Health#unreadable}
+ *     unless a hub carries them
  */
 public record FederationHealth(List<Health> stations, Set<String> down) {
   /** Those that are down, without the ones of which a hub still carries some stations. */

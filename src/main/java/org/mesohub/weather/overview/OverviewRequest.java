@@ -174,7 +174,8 @@ public record OverviewRequest(
     BoundingBox box = selection.bbox();
     return station ->
         named.includes(station.key(), station.listing().history())
-            && (selection.networks().isEmpty() || selection.networks().contains(station.key().network()))
+            && (selection.networks().isEmpty()
+                || selection.networks().contains(station.key().network()))
             && knows(station.key())
             && (box == null || box.contains(station.longitude(), station.latitude()))
             && (search.isBlank()

@@ -1,6 +1,5 @@
 package org.mesohub.node.web;
 
-import org.mesohub.node.access.Client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.node.access.Client;
 
 /**
  * Home Assistant's changes give the results of a sender that repeats every value in each report.

@@ -111,12 +111,7 @@ final class DerivedSensors {
       if (IntStream.range(0, inputs.rows).anyMatch(cells::isPresent)) {
 
         var sensor =
-            new Sensor(
-                name(cells.column(), request.wanted()),
-                1,
-                true,
-                cells.column(),
-                used);
+            new Sensor(name(cells.column(), request.wanted()), 1, true, cells.column(), used);
         series = series.with(sensor, cells);
         series.inheritAdjusted(inputs);
       }

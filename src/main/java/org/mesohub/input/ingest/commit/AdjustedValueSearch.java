@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.commit;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -14,7 +13,6 @@ import org.mesohub.api.PutExtent;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
-import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
@@ -34,9 +32,9 @@ import org.mesohub.storage.segment.VersionBatch;
 import org.mesohub.storage.segment.VersionCursor;
 
 /**
- * Finds the {@link DownloadSigns} of adjusted values, since most tables cannot mark them. It reads stored
- * rows only where a put corrects rows that an adjustment covers, or names a renamed station with
- * one. Blocks.
+ * Finds the {@link DownloadSigns} of adjusted values, since most tables cannot mark them. It reads
+ * stored rows only where a put corrects rows that an adjustment covers, or names a renamed station
+ * with one. Blocks.
  */
 final class AdjustedValueSearch {
   /** Keys that are looked up at once. */
@@ -231,7 +229,8 @@ final class AdjustedValueSearch {
       if (column.has(row) && !column.adjusted[row]) {
         tallies[putOf[row]] = tally.plus(DownloadSigns.OTHER);
       } else if (column.has(row) && !column.raw[row]) {
-        String example = tally.download().equal() == 0 ? DownloadSigns.example(rows, column.cells, row) : "";
+        String example =
+            tally.download().equal() == 0 ? DownloadSigns.example(rows, column.cells, row) : "";
         tallies[putOf[row]] = tally.plus(DownloadSigns.ofAdjusted(example));
       }
     }

@@ -692,7 +692,7 @@ public final class CommitPreparer {
       AdjustedValueSearch.count(
           new StoredVersions(engine, basis), rows, diff, putOf, tallies, nowMicros);
       if (diff.counts().stream().anyMatch(put -> put.corrected() > 0)
- && sources.stream().anyMatch(PutSource::mayHaveHeld)) {
+          && sources.stream().anyMatch(PutSource::mayHaveHeld)) {
         HeldValueSearch.count(
             new StoredVersions(engine, basis), rows, diff, putOf, tallies, held.get());
       }

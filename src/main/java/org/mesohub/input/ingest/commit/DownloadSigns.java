@@ -1,14 +1,14 @@
 package org.mesohub.input.ingest.commit;
 
-import org.mesohub.observation.ObservationBatch;
-import org.mesohub.observation.Decimal;
-import org.mesohub.observation.ColumnVector;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.PutCode;
 
@@ -100,7 +100,9 @@ public record DownloadSigns(
     return equal == 0 || equal < others || !(isHeld || mayBeDownload(format))
         ? null
         : ApiException.invalid(
- isHeld ? PutCode.VALUES_LOOK_HELD.of(equal, example) : PutCode.VALUES_LOOK_ADJUSTED.of(finding()));
+            isHeld
+                ? PutCode.VALUES_LOOK_HELD.of(equal, example)
+                : PutCode.VALUES_LOOK_ADJUSTED.of(finding()));
   }
 
   List<Notice> warnings(String format) {

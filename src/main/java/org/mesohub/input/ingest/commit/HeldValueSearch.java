@@ -1,25 +1,25 @@
 package org.mesohub.input.ingest.commit;
 
-import org.mesohub.storage.segment.RowKey;
-import org.mesohub.observation.Units;
-import java.util.function.ObjIntConsumer;
-import java.util.Objects;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ObjIntConsumer;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
 import org.mesohub.storage.scan.StoredVersions;
 import org.mesohub.storage.scan.derived.HeldValues;
 import org.mesohub.storage.segment.Fold;
 import org.mesohub.storage.segment.PutChanges;
+import org.mesohub.storage.segment.RowKey;
 import org.mesohub.storage.segment.VersionBatch;
 import org.mesohub.storage.segment.VersionCursor;
 
@@ -123,7 +123,8 @@ final class HeldValueSearch {
   }
 
   /** By incoming column and time, the stored values of the rows' station from a day before them. */
-  private Map<Column, NavigableMap<Long, Cell>> sent(List<ColumnVector> incoming, int from, int to) {
+  private Map<Column, NavigableMap<Long, Cell>> sent(
+      List<ColumnVector> incoming, int from, int to) {
     long[] times = rows.timeMicros();
     TimeRange range =
         new TimeRange(times[from] - Day.MICROS, times[to - 1] + HeldValues.REPORT_MICROS)

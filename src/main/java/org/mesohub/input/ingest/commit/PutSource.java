@@ -1,10 +1,10 @@
 package org.mesohub.input.ingest.commit;
 
-import org.mesohub.format.source.influx.LineProtocolReader;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PutOptions;
 import org.mesohub.format.ReadMeanings;
+import org.mesohub.format.source.influx.LineProtocolReader;
 import org.mesohub.observation.Meanings;
 import org.mesohub.storage.segment.Origin;
 import org.mesohub.storage.segment.SourceRepeats.Undoes;
@@ -16,7 +16,10 @@ import org.mesohub.storage.segment.SourceRepeats.Undoes;
  * @param mayHaveHeld whether its format is any but that in which senders of changes write
  */
 public record PutSource(
-    Origin origin, @Nullable Supplier<ReadMeanings.Lookup> byRow, Undoes undoes, boolean mayHaveHeld) {
+    Origin origin,
+    @Nullable Supplier<ReadMeanings.Lookup> byRow,
+    Undoes undoes,
+    boolean mayHaveHeld) {
   public static PutSource of(PutInfo put) {
     PutOptions options = put.options();
     ReadMeanings meanings = options.meanings();
@@ -24,7 +27,7 @@ public record PutSource(
         Origin.local(options.source(), options.licence()).with(meanings.common()),
         meanings.byRow(),
         undoes(options),
- !put.format().equals(LineProtocolReader.FORMAT));
+        !put.format().equals(LineProtocolReader.FORMAT));
   }
 
   private static Undoes undoes(PutOptions options) {

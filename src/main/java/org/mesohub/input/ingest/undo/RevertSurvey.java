@@ -1,6 +1,5 @@
 package org.mesohub.input.ingest.undo;
 
-import org.mesohub.input.ingest.commit.EstimatedCells;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Commits;
+import org.mesohub.input.ingest.commit.EstimatedCells;
 import org.mesohub.input.ingest.sensor.ValueCorrector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;

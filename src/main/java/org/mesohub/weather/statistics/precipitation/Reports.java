@@ -1,6 +1,5 @@
 package org.mesohub.weather.statistics.precipitation;
 
-import org.mesohub.storage.scan.aggregate.RunBounds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -24,6 +23,7 @@ import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.storage.scan.VariableNames;
+import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.weather.statistics.time.Micros;
 
 /** The precipitation reports of a batch, by kind and in millimetres. Not thread-safe. */
