@@ -63,7 +63,18 @@ public record Answers(
         .collect(Collectors.joining("\n"));
   }
 
-  /** Whether the network already has values in the column. */
+  /**
+   * Whether the network already has values in the column. A reader thereby continues a series that
+   * runs under an earlier name. No migration can write sensor records in its place:
+   *
+   * <ul>
+   *   <li>A record names a heading, and values of 0.5.0 and earlier have none.
+   *   <li>An own name does not show its sender, so a record for weewx's {@code co2[]} would also
+   *       bind any other field {@code co2}.
+   *   <li>A field's record takes the interval of the reading that it replaces, and would move
+   *       weewx's {@code highOutTemp[degF]} to a new column.
+   * </ul>
+   */
   public boolean isStored(String network, Column column) {
     return isStored(network, "", column);
   }

@@ -7,9 +7,9 @@ import picocli.CommandLine.Mixin;
 public final class UnitsOption {
   /** The values that a command takes. */
   public enum Choice {
-    SYSTEM("metric, metric-kmh, english or english-mph"),
+    SYSTEM("metric, metric-kmh, english, english-mph or us"),
     ANY(
-        "source (as stored), dictionary, metric, metric-kmh, english or english-mph; for single variables, as in metric,air_temperature=degF,SKNT=km/h");
+        "source (as stored), dictionary, metric, metric-kmh, english, english-mph or us; for single variables, as in metric,air_temperature=degF,SKNT=km/h");
 
     private final String values;
 

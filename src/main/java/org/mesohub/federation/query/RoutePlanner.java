@@ -192,7 +192,7 @@ public record RoutePlanner(
   /**
    * The running peers that may have station records of a selected network without rows. A peer
    * announces such a network only if it is shared by name, so a configured peer may always have
-   * one.
+   * one, unless all of it is copied here.
    */
   public Set<PeerTracker> mayDescribe(Selection selection, List<PeerTracker> peers) {
     SortedSet<String> named = Forwarder.networks(selection);
