@@ -2,7 +2,7 @@
 # Injects and removes faults of a node's disk.
 #   disk.sh full|free NODE             fills the tmpfs of the data (up.sh --disk)
 #   disk.sh readonly|writable NODE     whatever would change the disk fails with EROFS (strace)
-#   disk.sh failfsync|okfsync NODE     every fsync fails with EIO (strace)
+#   disk.sh failfsync|okfsync NODE     every fsync fails with EIO (strace); okfsync counts as a reboot
 #   disk.sh flip-chunks NODE           one bit of every stored chunk; the node must be down
 #   disk.sh scrub NODE                 the node reads all that it stores; fails when something stays corrupt
 #   disk.sh compact NODE               compacts and collects garbage on all members
@@ -70,7 +70,8 @@ case "$1" in
   failfsync) inject EIO fsync,fdatasync ;;
   writable | okfsync)
     ! pid=$(pid_in "$folder/strace.pid") || end_process "$pid" INT 5 || end_process "$pid" KILL 5
-    rm -f "$folder/strace.pid" ;;
+    # After an I/O error, a node starts only once the machine has rebooted. Removing its mark stands for that.
+    rm -f "$folder/strace.pid" "$data"/disk-failed-* ;;
   flip-chunks)
     need_down
     # A chunk is a document {_id: its hash, b: its bytes, ...} in BSON.
