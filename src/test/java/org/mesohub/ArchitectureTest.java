@@ -157,6 +157,7 @@ class ArchitectureTest {
           "node.upkeep.damage",
           "storage.scan.aggregate",
           "storage.scan.derived",
+          "storage.segment.object",
           "weather.statistics.index",
           "weather.statistics.precipitation",
           "weather.statistics.time");

@@ -1,5 +1,6 @@
 package org.mesohub.federation;
 
+import org.mesohub.support.concurrent.Futures;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.IdentityHashMap;
@@ -23,7 +24,6 @@ final class PeerChores {
   private final Vertx vertx;
   private final BooleanSupplier hasPeers;
   private final LongSupplier commit;
-  private final Map<Callable<?>, Future<?>> running = new IdentityHashMap<>();
   private boolean hadPeers;
   private long commitSeen = -1;
   private int skipped;
@@ -36,12 +36,13 @@ final class PeerChores {
 
   /** Call it on the verticle's context, whose timers end with it. No task runs twice at once. */
   void start(List<Callable<?>> tasks) {
+    List<Runnable> chores = tasks.stream().map(task -> Futures.oneAtATime(() -> run(task))).toList();
     vertx.setPeriodic(
         1,
         TICK_MS,
         timer -> {
           if (isDue()) {
-            tasks.forEach(this::run);
+            chores.forEach(Runnable::run);
           }
         });
   }
@@ -56,13 +57,9 @@ final class PeerChores {
     return isDue;
   }
 
-  private void run(Callable<?> task) {
-    if (running.getOrDefault(task, Future.succeededFuture()).isComplete()) {
-      running.put(
-          task,
-          vertx
-              .executeBlocking(task, false)
-              .onFailure(e -> LOG.debug("a check of peers or copies failed", e)));
-    }
+  private Future<?> run(Callable<?> task) {
+    return vertx
+        .executeBlocking(task, false)
+        .onFailure(e -> LOG.debug("a check of peers or copies failed", e));
   }
 }

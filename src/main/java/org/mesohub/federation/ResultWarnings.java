@@ -1,5 +1,6 @@
 package org.mesohub.federation;
 
+import org.mesohub.support.concurrent.Futures;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -84,28 +85,19 @@ final class ResultWarnings {
   /** Call it on the verticle's context, whose timers end with it. */
   void start(Vertx vertx, NodeApi local) {
     findFrozen();
-    repeat(
-        vertx,
-        STATIONS_INTERVAL_MS,
-        () ->
-            (federation.hasPeers() || exist()) && idleIntervals.getAndDecrement() <= 0
-                ? local
-                    .networks()
-                    .compose(networks -> ownStations(local, networks))
-                    .compose(own -> vertx.executeBlocking(() -> compare(own), false))
-                : Future.succeededFuture());
+    Runnable check =
+        Futures.oneAtATime(() ->
+            checkPositions(vertx, local).onFailure(e -> LOG.debug("a check of positions failed", e)));
+    vertx.setPeriodic(STATIONS_INTERVAL_MS, timer -> check.run());
   }
 
-  /** Runs a task periodically, but never twice at once. */
-  private static void repeat(Vertx vertx, long intervalMs, Supplier<Future<?>> task) {
-    var running = new AtomicReference<Future<?>>(Future.succeededFuture());
-    vertx.setPeriodic(
-        intervalMs,
-        timer -> {
-          if (Objects.requireNonNull(running.get()).isComplete()) {
-            running.set(task.get().onFailure(e -> LOG.debug("a check of positions failed", e)));
-          }
-        });
+  private Future<?> checkPositions(Vertx vertx, NodeApi local) {
+    return (federation.hasPeers() || exist()) && idleIntervals.getAndDecrement() <= 0
+        ? local
+            .networks()
+            .compose(networks -> ownStations(local, networks))
+            .compose(own -> vertx.executeBlocking(() -> compare(own), false))
+        : Future.succeededFuture();
   }
 
   private void findFrozen() {

@@ -16,7 +16,7 @@ import org.mesohub.proto.v1.PutObjectHeader;
 import org.mesohub.proto.v1.PutObjectRequest;
 import org.mesohub.proto.v1.PutObjectResponse;
 import org.mesohub.storage.segment.ChunkId;
-import org.mesohub.storage.segment.TreeHash;
+import org.mesohub.storage.segment.object.TreeHash;
 
 /** Objects through the port of a node in tests. */
 public record ObjectClient(NodeFixture node) {

@@ -17,7 +17,7 @@ import org.mesohub.proto.v1.PutObjectHeader;
 import org.mesohub.proto.v1.PutObjectRequest;
 import org.mesohub.proto.v1.PutObjectResponse;
 import org.mesohub.proto.v1.Scope;
-import org.mesohub.storage.segment.TreeHash;
+import org.mesohub.storage.segment.object.TreeHash;
 
 /** Objects that a load test puts, all different, and those that it reads. */
 final class BenchObjects {

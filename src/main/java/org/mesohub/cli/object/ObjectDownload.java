@@ -17,7 +17,7 @@ import org.mesohub.proto.v1.ObjectInfo;
 import org.mesohub.proto.v1.ObjectServiceGrpcClient;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.storage.segment.ChunkId;
-import org.mesohub.storage.segment.TreeHash;
+import org.mesohub.storage.segment.object.TreeHash;
 
 /**
  * Downloads an object into a stream. If the node is lost, it resumes at the next byte, from another

@@ -13,7 +13,7 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.input.feed.Globs;
 import org.mesohub.proto.v1.PutObjectHeader;
 import org.mesohub.storage.segment.ChunkId;
-import org.mesohub.storage.segment.TreeHash;
+import org.mesohub.storage.segment.object.TreeHash;
 
 /**
  * A file to upload as an object, with its header.

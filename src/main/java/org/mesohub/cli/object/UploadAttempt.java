@@ -17,7 +17,7 @@ import org.mesohub.proto.v1.PutObjectHeader;
 import org.mesohub.proto.v1.PutObjectRequest;
 import org.mesohub.proto.v1.PutObjectResponse;
 import org.mesohub.storage.segment.ChunkId;
-import org.mesohub.storage.segment.TreeHash;
+import org.mesohub.storage.segment.object.TreeHash;
 
 /**
  * One attempt at a resumable object upload: requests the offset to resume from, hashes the bytes

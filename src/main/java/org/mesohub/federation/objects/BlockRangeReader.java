@@ -7,7 +7,7 @@ import org.mesohub.api.ObjectApi.Blocks;
 import org.mesohub.api.ObjectApi.Item;
 import org.mesohub.api.ObjectApi.Part;
 import org.mesohub.api.ObjectApi.Reading;
-import org.mesohub.storage.segment.TreeHash;
+import org.mesohub.storage.segment.object.TreeHash;
 
 /** Reads a byte range of an object from the blocks that cover it. */
 final class BlockRangeReader implements Reading {

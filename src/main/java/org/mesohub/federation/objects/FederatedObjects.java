@@ -68,7 +68,7 @@ public record FederatedObjects(
               peers.blocks(
                   context,
                   holders,
-                  first / org.mesohub.storage.segment.TreeHash.BLOCK_BYTES,
+                  first / org.mesohub.storage.segment.object.TreeHash.BLOCK_BYTES,
                   BlockRangeReader.endBlock(first, end)),
               first,
               end);

@@ -16,9 +16,9 @@ import org.mesohub.federation.peer.PeerStream;
 import org.mesohub.grpc.ObjectCodec;
 import org.mesohub.proto.v1.ObjectPart;
 import org.mesohub.proto.v1.RelayedObject;
-import org.mesohub.storage.segment.BlockProof;
+import org.mesohub.storage.segment.object.BlockProof;
 import org.mesohub.storage.segment.CorruptChunkException;
-import org.mesohub.storage.segment.ObjectContent;
+import org.mesohub.storage.segment.object.ObjectContent;
 
 /**
  * Streams the blocks of an object from other clusters, verifying each before it is returned. When a

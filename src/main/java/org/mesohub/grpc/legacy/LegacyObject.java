@@ -15,7 +15,7 @@ import org.mesohub.proto.contract.MetaData;
 import org.mesohub.proto.contract.PutRequest;
 import org.mesohub.proto.contract.Response;
 import org.mesohub.proto.contract.StatusCode;
-import org.mesohub.storage.segment.TreeHash;
+import org.mesohub.storage.segment.object.TreeHash;
 
 /**
  * Maps objects to and from the legacy (2018) protocol: fragments with a uuid, a timestamp and a

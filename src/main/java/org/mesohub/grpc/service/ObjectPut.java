@@ -13,7 +13,7 @@ import org.mesohub.proto.v1.PutObjectCommit;
 import org.mesohub.proto.v1.PutObjectHeader;
 import org.mesohub.proto.v1.PutObjectRequest;
 import org.mesohub.proto.v1.PutObjectResponse;
-import org.mesohub.storage.segment.TreeHash;
+import org.mesohub.storage.segment.object.TreeHash;
 
 /** One {@code Put} of an object: a header, its bytes, a commit. */
 final class ObjectPut {

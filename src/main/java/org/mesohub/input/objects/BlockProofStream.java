@@ -11,10 +11,10 @@ import org.mesohub.api.ObjectApi.Part;
 import org.mesohub.api.admission.Shares;
 import org.mesohub.query.local.Pins;
 import org.mesohub.storage.catalog.StoredObject;
-import org.mesohub.storage.segment.BlockProof;
+import org.mesohub.storage.segment.object.BlockProof;
 import org.mesohub.storage.segment.ChunkId;
-import org.mesohub.storage.segment.ObjectBlocks;
-import org.mesohub.storage.segment.TreeHash;
+import org.mesohub.storage.segment.object.ObjectBlocks;
+import org.mesohub.storage.segment.object.TreeHash;
 
 /**
  * Streams the blocks of an object with the hashes that prove them (see {@code BlockProof}), taken

@@ -21,7 +21,7 @@ import org.mesohub.storage.catalog.AsideObjects;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.catalog.StoredObject;
 import org.mesohub.storage.segment.ChunkId;
-import org.mesohub.storage.segment.ObjectContent;
+import org.mesohub.storage.segment.object.ObjectContent;
 import org.mesohub.support.concurrent.AsyncSemaphore;
 import org.mesohub.support.concurrent.Optimistic;
 import org.mesohub.support.heap.HeapPlan;

@@ -12,8 +12,8 @@ import org.mesohub.api.admission.Shares;
 import org.mesohub.query.local.Pins;
 import org.mesohub.storage.catalog.StoredObject;
 import org.mesohub.storage.segment.ChunkId;
-import org.mesohub.storage.segment.ObjectBlocks;
-import org.mesohub.storage.segment.TreeHash;
+import org.mesohub.storage.segment.object.ObjectBlocks;
+import org.mesohub.storage.segment.object.TreeHash;
 
 /**
  * Streams the bytes of an object with read-ahead: the next blocks are prefetched within a budget

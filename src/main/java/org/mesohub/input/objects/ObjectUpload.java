@@ -18,7 +18,7 @@ import org.mesohub.cluster.raft.LogException;
 import org.mesohub.input.objects.UploadRecord.Block;
 import org.mesohub.storage.catalog.StoredObject;
 import org.mesohub.storage.segment.ChunkId;
-import org.mesohub.storage.segment.TreeHash;
+import org.mesohub.storage.segment.object.TreeHash;
 import org.mesohub.storage.store.ChunkStore.Blob;
 import org.mesohub.support.concurrent.AsyncSemaphore;
 

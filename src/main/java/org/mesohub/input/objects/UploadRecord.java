@@ -28,10 +28,10 @@ import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.catalog.StoredObject;
 import org.mesohub.storage.catalog.StoredObjects;
 import org.mesohub.storage.segment.ChunkId;
-import org.mesohub.storage.segment.ObjectBlocks;
-import org.mesohub.storage.segment.ObjectContent;
-import org.mesohub.storage.segment.ObjectPages;
-import org.mesohub.storage.segment.TreeHash;
+import org.mesohub.storage.segment.object.ObjectBlocks;
+import org.mesohub.storage.segment.object.ObjectContent;
+import org.mesohub.storage.segment.object.ObjectPages;
+import org.mesohub.storage.segment.object.TreeHash;
 import org.mesohub.support.concurrent.Optimistic;
 
 /**

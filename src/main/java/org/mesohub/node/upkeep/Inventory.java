@@ -15,8 +15,8 @@ import org.mesohub.storage.catalog.StoredObject;
 import org.mesohub.storage.catalog.StoredObjects;
 import org.mesohub.storage.scan.ChunkSource;
 import org.mesohub.storage.segment.ChunkId;
-import org.mesohub.storage.segment.ObjectBlocks;
-import org.mesohub.storage.segment.ObjectContent;
+import org.mesohub.storage.segment.object.ObjectBlocks;
+import org.mesohub.storage.segment.object.ObjectContent;
 
 /**
  * What a catalogue refers to in the store.

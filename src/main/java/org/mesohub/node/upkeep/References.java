@@ -20,8 +20,8 @@ import org.mesohub.storage.catalog.StoredObjects;
 import org.mesohub.storage.scan.ChunkSource;
 import org.mesohub.storage.segment.ChunkId;
 import org.mesohub.storage.segment.Manifest;
-import org.mesohub.storage.segment.ObjectContent;
-import org.mesohub.storage.segment.ObjectPages;
+import org.mesohub.storage.segment.object.ObjectContent;
+import org.mesohub.storage.segment.object.ObjectPages;
 import org.mesohub.storage.store.StoreException;
 
 /** Walks over every chunk that a catalogue names, past lost manifests and pages. Blocks. */

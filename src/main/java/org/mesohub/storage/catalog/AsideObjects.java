@@ -8,7 +8,7 @@ import org.mesohub.proto.internal.v1.CommitObject;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.storage.segment.ChunkId;
 import org.mesohub.storage.segment.EncodedChunk;
-import org.mesohub.storage.segment.ObjectContent;
+import org.mesohub.storage.segment.object.ObjectContent;
 
 /**
  * The objects that hold the rows which puts have set aside. Each is one chunk of rows, named by its

@@ -5,7 +5,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.proto.internal.v1.ContentRef;
 import org.mesohub.proto.internal.v1.ObjectEntry;
 import org.mesohub.storage.segment.ChunkId;
-import org.mesohub.storage.segment.ObjectContent;
+import org.mesohub.storage.segment.object.ObjectContent;
 
 /**
  * Any bytes under an id of their own: an image, a file, an archive. An object never changes; its id

@@ -10,7 +10,7 @@ import org.mesohub.proto.internal.v1.ObjectDay;
 import org.mesohub.proto.internal.v1.ObjectsSnapshot;
 import org.mesohub.proto.internal.v1.UploadEntry;
 import org.mesohub.storage.segment.ChunkId;
-import org.mesohub.storage.segment.ObjectContent;
+import org.mesohub.storage.segment.object.ObjectContent;
 import org.pcollections.TreePMap;
 
 /**

@@ -19,6 +19,20 @@ public final class Futures {
     }
   }
 
+  /** An action that starts a task, unless its last run has not ended. For one thread. */
+  public static Runnable oneAtATime(Supplier<Future<?>> task) {
+    return new Runnable() {
+      private Future<?> last = Future.succeededFuture();
+
+      @Override
+      public void run() {
+        if (last.isComplete()) {
+          last = task.get();
+        }
+      }
+    };
+  }
+
   /** Runs a step for each part in turn, and stops at the first failure. */
   public static <T> Future<Void> oneByOne(List<T> parts, Function<T, Future<Void>> step) {
     Future<Void> done = Future.succeededFuture();

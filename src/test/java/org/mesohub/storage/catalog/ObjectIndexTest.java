@@ -16,7 +16,7 @@ import org.mesohub.Seeds;
 import org.mesohub.observation.Day;
 import org.mesohub.storage.catalog.StoredObjects.Change;
 import org.mesohub.storage.segment.ChunkId;
-import org.mesohub.storage.segment.ObjectContent;
+import org.mesohub.storage.segment.object.ObjectContent;
 
 @Tag("long")
 class ObjectIndexTest {

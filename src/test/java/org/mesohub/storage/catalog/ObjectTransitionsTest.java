@@ -13,7 +13,7 @@ import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.FoldObjects;
 import org.mesohub.proto.internal.v1.SaveUpload;
 import org.mesohub.storage.segment.ChunkId;
-import org.mesohub.storage.segment.ObjectContent;
+import org.mesohub.storage.segment.object.ObjectContent;
 import org.pcollections.TreePMap;
 
 class ObjectTransitionsTest {

@@ -41,7 +41,7 @@ import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.segment.ChunkId;
 import org.mesohub.storage.segment.ChunkSummary;
 import org.mesohub.storage.segment.Manifest;
-import org.mesohub.storage.segment.ObjectContent;
+import org.mesohub.storage.segment.object.ObjectContent;
 
 /**
  * How a catalogue gives up the content of lost chunks: the log entries, the state after them, and

@@ -1,5 +1,6 @@
-package org.mesohub.storage.segment;
+package org.mesohub.storage.segment.object;
 
+import org.mesohub.storage.segment.ChunkId;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;

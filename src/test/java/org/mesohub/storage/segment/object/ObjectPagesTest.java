@@ -1,7 +1,8 @@
-package org.mesohub.storage.segment;
+package org.mesohub.storage.segment.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.mesohub.storage.segment.ChunkId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,5 +1,7 @@
-package org.mesohub.storage.segment;
+package org.mesohub.storage.segment.object;
 
+import org.mesohub.storage.segment.CorruptChunkException;
+import org.mesohub.storage.segment.ChunkId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,9 +1,11 @@
-package org.mesohub.storage.segment;
+package org.mesohub.storage.segment.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.mesohub.storage.segment.CorruptChunkException;
+import org.mesohub.storage.segment.ChunkId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -1,5 +1,6 @@
-package org.mesohub.storage.segment;
+package org.mesohub.storage.segment.object;
 
+import org.mesohub.storage.segment.ChunkId;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
