@@ -139,6 +139,14 @@ public interface NodeApi {
     return Future.succeededFuture(List.of());
   }
 
+  /**
+   * Lists stations like {@link #stations}, for suggestions. In a large store it may lack the newest
+   * ones, and fails as UNAVAILABLE instead of waiting behind another such call.
+   */
+  default Future<List<StationInfo>> recentStations(Selection selection) {
+    return stations(selection);
+  }
+
   /** Lists stations like {@link #stations}, by the rows and records of a commit. */
   default Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
     return stations(selection);

@@ -411,6 +411,11 @@ record FederatedNode(
   }
 
   @Override
+  public Future<List<StationInfo>> recentStations(Selection selection) {
+    return resolved(selection).compose(local::recentStations).map(this::withoutDeletedCopies);
+  }
+
+  @Override
   public Future<List<StationInfo>> knownStations(Selection selection) {
     return resolved(selection).compose(local::knownStations).map(this::withoutDeletedCopies);
   }

@@ -140,7 +140,7 @@ final class Chaos {
     long over = System.nanoTime();
     history.event(over, scenario + " is over: " + told);
     // Else the time that clients still wait would be counted for the next fault.
-    boolean well = watch.awaitWell(RECOVERY_MILLIS_MAX) && load.awaitPut(RECOVERY_MILLIS_MAX);
+    boolean well = watch.awaitWell(RECOVERY_MILLIS_MAX) && load.awaitService(RECOVERY_MILLIS_MAX);
     long wellNanos = well ? System.nanoTime() : -1;
     if (!well) {
       wrong.add(scenario + " " + told + ": not well after it: " + watch.text());

@@ -82,6 +82,7 @@ final class Load {
   private final List<Thread> threads = new ArrayList<>();
   private final AtomicLongArray recent = new AtomicLongArray(RECENT);
   private final LongAdder acknowledged = new LongAdder();
+  private final LongAdder answered = new LongAdder();
   private final AtomicInteger feedMinute = new AtomicInteger();
   private volatile boolean stopping;
 
@@ -117,11 +118,13 @@ final class Load {
     return acknowledged.sum();
   }
 
-  /** Waits until another put is acknowledged; false when none is in time. */
-  boolean awaitPut(long patienceMillis) {
-    long before = acknowledged();
+  /** Waits until another put and another read have succeeded; false when that is not in time. */
+  boolean awaitService(long patienceMillis) {
+    long puts = acknowledged();
+    long reads = answered.sum();
     long giveUp = System.nanoTime() + patienceMillis * 1_000_000;
-    while (plan.writers > 0 && acknowledged() == before) {
+    while ((plan.writers > 0 && acknowledged() == puts)
+        || (plan.readers > 0 && answered.sum() == reads)) {
       if (System.nanoTime() > giveUp) {
         return false;
       }
@@ -307,6 +310,7 @@ final class Load {
                 keys,
                 Rows.values(answer, keys),
                 node.address()));
+        answered.increment();
         return true;
       }
       failedRead(client, begin, keys, node.address() + " answer without an end");

@@ -156,6 +156,11 @@ public record DisclosedNode(
   }
 
   @Override
+  public Future<List<StationInfo>> recentStations(Selection selection) {
+    return node.recentStations(selection).map(this::disclosed);
+  }
+
+  @Override
   public Future<List<StationInfo>> knownStations(Selection selection) {
     return node.knownStations(selection).map(this::disclosed);
   }

@@ -518,6 +518,11 @@ public final class ScopedNode implements NodeApi {
   }
 
   @Override
+  public Future<List<StationInfo>> recentStations(Selection selection) {
+    return listed(selection).compose(node::recentStations).map(all -> view().stations(all));
+  }
+
+  @Override
   public Future<List<StationInfo>> knownStations(Selection selection) {
     // For a named network it would return any of its stations.
     return scope().isOfGroup()

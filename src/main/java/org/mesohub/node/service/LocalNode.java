@@ -367,6 +367,11 @@ public final class LocalNode implements NodeApi {
   }
 
   @Override
+  public Future<List<StationInfo>> recentStations(Selection selection) {
+    return listed(state -> unnamed.filter(selection, parts.stations.recent(state, canonical(selection))));
+  }
+
+  @Override
   public Future<List<StationInfo>> knownStations(Selection selection) {
     return translated(
         parts.retrieval.glance(

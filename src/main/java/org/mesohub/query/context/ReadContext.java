@@ -433,6 +433,10 @@ public final class ReadContext {
     return read(node -> node.readableStations(selection));
   }
 
+  Future<List<StationInfo>> recentStations() {
+    return read(node -> node.recentStations(Selection.ALL));
+  }
+
   Future<List<StationInfo>> knownStations(Selection selection) {
     return read(node -> node.knownStations(selection));
   }

@@ -14,7 +14,6 @@ import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.notice.Argument;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.ReadCode;
-import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.Suggestions;
 
 /**
@@ -72,14 +71,14 @@ public final class UnknownNames {
                 nearest.isEmpty()
                     ? "no stations are stored"
                     : "the nearest names are " + String.join(", ", nearest)))
-        .otherwise(tooManyOrDamaged -> code.of(compared, "check its spelling"));
+        .otherwise(notListed -> code.of(compared, "check its spelling"));
   }
 
   private Future<List<StationKey>> known() {
     if (known == null) {
       known =
           context
-              .ownStations(Selection.ALL)
+              .recentStations()
               .map(own ->
                   Stream.concat(own.stream().map(StationInfo::key), atPeers()).sorted().toList());
     }

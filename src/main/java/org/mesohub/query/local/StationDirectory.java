@@ -1,5 +1,7 @@
 package org.mesohub.query.local;
 
+import org.mesohub.api.ApiException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Scheduler;
@@ -78,6 +80,9 @@ public final class StationDirectory {
 
   private static final int SELECTIONS_MAX = 64;
 
+  /** Most stations that {@link #recent} lists again instead of taking the last list. */
+  private static final int RELISTED_MAX = 2_000;
+
   private final StationRegister register;
   private final StoredStations stored;
 
@@ -88,6 +93,7 @@ public final class StationDirectory {
   private volatile Supplier<StationSettings> settings = () -> StationSettings.NONE;
   private volatile @Nullable Listing last;
   private volatile long listBytes;
+  private final AtomicBoolean relisting = new AtomicBoolean();
 
   /** Those of the state that was listed last. Finding them takes a pass over all days. */
   private volatile @Nullable Spelled spelled;
@@ -295,6 +301,31 @@ public final class StationDirectory {
     return known != null && known.isPartOf(state, origin(state))
         ? SortedStations.find(known.stations, selection)
         : List.of();
+  }
+
+  /**
+   * See {@code NodeApi.recentStations}; blocks. Under a live feed, each commit outdates the list of
+   * a large store, and requests that waited for a new one would occupy all workers.
+   */
+  public List<StationInfo> recent(CatalogueState state, Selection selection) {
+    if (state.rows() < StationPreparation.ROWS_MIN || !selection.stations().isEmpty()) {
+      return list(state, selection);
+    }
+    Listing known = last;
+    if (known != null
+        && known.stations.size() > RELISTED_MAX
+        && known.isPartOf(state, origin(state))) {
+      Predicate<StationKey> isSelected = selection.covering();
+      return known.stations.stream().filter(one -> isSelected.test(one.key())).toList();
+    }
+    if (!relisting.compareAndSet(false, true)) {
+      throw ApiException.unavailable("the stations are being listed; try again");
+    }
+    try {
+      return list(state, selection);
+    } finally {
+      relisting.set(false);
+    }
   }
 
   /** As {@link #list}, by the rows and records of a commit. */

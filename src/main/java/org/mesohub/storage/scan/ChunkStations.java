@@ -30,6 +30,26 @@ public record ChunkStations(
   private static final int[] NONE = {};
 
   static ChunkStations of(Chunk chunk) {
+    return of(chunk, StationSummary.of(chunk));
+  }
+
+  /** Only the stations with some ids. It decodes the cells of no other blocks than theirs. */
+  static ChunkStations of(Chunk chunk, Set<String> ids) {
+    var wanted = new BitSet();
+    ids.forEach(id -> chunk.markStations(id, wanted));
+    int others = chunk.stations().size();
+    var counting = new int[chunk.blocks()][];
+    for (int b = 0; b < counting.length; b++) {
+      Block block = chunk.block(b);
+      counting[b] = wanted.isEmpty() || block.rowsOf(wanted).length == 0 ? NONE : block.station();
+      for (int row = 0; row < counting[b].length; row++) {
+        counting[b][row] = wanted.get(counting[b][row]) ? counting[b][row] : others;
+      }
+    }
+    return of(chunk, wanted.isEmpty() ? List.of() : StationSummary.of(chunk, counting));
+  }
+
+  private static ChunkStations of(Chunk chunk, List<StationSummary> stations) {
     int firstDay = Day.epochDayOf(chunk.block(0).timeMinMicros());
     var days = new BitSet();
     for (int b = 0; b < chunk.blocks(); b++) {
@@ -46,7 +66,7 @@ public record ChunkStations(
             .filter(commit -> commit != Origin.OWN)
             .min()
             .orElse(Long.MAX_VALUE);
-    return new ChunkStations(StationSummary.of(chunk), firstDay, days, oldest);
+    return new ChunkStations(stations, firstDay, days, oldest);
   }
 
   /** Those of its days that are among some. */

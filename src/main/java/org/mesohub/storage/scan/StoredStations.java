@@ -1,5 +1,6 @@
 package org.mesohub.storage.scan;
 
+import java.util.function.Function;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -58,6 +59,9 @@ public final class StoredStations {
 
   /** The stations that a scan passes in the time of one lookup. */
   private static final int LOOKUP_COST = 4;
+
+  /** A chunk with more stations has too few rows of each for its summary to be saved. */
+  private static final int CROWDED = 4_096;
 
   /** Most rows that {@link #ifSummed} decodes, unless an eighth of all is more. */
   private static final int UNSUMMED_ROWS_MAX = 2 * ChunkLimits.ROWS_MAX;
@@ -417,7 +421,7 @@ public final class StoredStations {
       Entry entry = unit.entries().get(0);
       try {
         if (mayMatch(state, entry, scope)) {
-          read(entry, kept, add);
+          readNamed(entry, ids, add);
         }
       } catch (RuntimeException e) {
         unreadable.accept(e, entry.days().toSet());
@@ -599,12 +603,42 @@ public final class StoredStations {
     return true;
   }
 
+  /**
+   * At least the stations with some ids; all for none. The chunks of a large network's feed have a
+   * row or two of each station. Their summaries are too many to keep, and too slow to make again.
+   */
+  private void readNamed(Entry entry, Set<String> ids, Consumer<StationSummary> add) {
+    Chunk chunk =
+        ids.isEmpty() || kept.containsKey(entry.id()) || saved.has(entry)
+            ? null
+            : open(entry.run(), entry.id());
+    if (chunk != null && chunk.stations().size() > Math.max(CROWDED, LOOKUP_COST * ids.size())) {
+      addCounting(entry, ChunkStations.of(chunk, ids), Supplier::get, add);
+    } else {
+      read(entry, kept, add);
+    }
+  }
+
   private void read(Entry entry, Map<Object, ChunkStations> cache, Consumer<StationSummary> add) {
+    Supplier<ChunkStations> decode = () -> ChunkStations.of(open(entry.run(), entry.id()));
+    addCounting(
+        entry,
+        cache.computeIfAbsent(entry.id(), any -> saved.chunk(entry, entry.id(), decode)),
+        left -> cache.computeIfAbsent(entry.name(), any -> saved.chunk(entry, entry.name(), left)),
+        add);
+  }
+
+  /**
+   * Adds some stations of a chunk by the rows that count.
+   *
+   * @param remembered gets what is left of the stations that have lost rows, if it must be decoded
+   */
+  private void addCounting(
+      Entry entry,
+      ChunkStations all,
+      Function<Supplier<ChunkStations>, ChunkStations> remembered,
+      Consumer<StationSummary> add) {
     RunRef run = entry.run();
-    Supplier<Chunk> chunk = () -> open(run, entry.id());
-    ChunkStations all =
-        cache.computeIfAbsent(
-            entry.id(), any -> saved.chunk(entry, entry.id(), () -> ChunkStations.of(chunk.get())));
     BitSet listed = all.daysIn(entry.days());
     List<Tombstone> deletions = all.deletions(entry.deletions(), run);
     boolean isCut = !listed.equals(all.days()) || run.commit() > entry.commit();
@@ -615,10 +649,8 @@ public final class StoredStations {
       all.stations().stream().filter(one -> !touched.contains(one.key())).forEach(add);
       touched.removeAll(all.deleted(deletions, run));
       if (!touched.isEmpty()) {
-        Supplier<ChunkStations> left =
-            () -> all.left(chunk.get(), entry, listed, deletions, touched);
-        cache
-            .computeIfAbsent(entry.name(), any -> saved.chunk(entry, entry.name(), left))
+        remembered
+            .apply(() -> all.left(open(run, entry.id()), entry, listed, deletions, touched))
             .stations()
             .forEach(add);
       }

@@ -1,5 +1,8 @@
 package org.mesohub.query.local;
 
+import org.mesohub.storage.segment.RowKey;
+import org.mesohub.observation.StationKey;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -26,7 +29,7 @@ import org.mesohub.storage.segment.Manifest;
 import org.pcollections.TreePMap;
 
 class StationPreparationTest {
-  private final World world = new World(1, 10, 20, Day.MICROS / 24);
+  private World world = new World(1, 10, 20, Day.MICROS / 24);
   private final AtomicInteger reads = new AtomicInteger();
   private final AtomicLong nanos = new AtomicLong();
   private boolean isDamaged;
@@ -95,6 +98,19 @@ class StationPreparationTest {
     nanos.addAndGet(StationPreparation.PAUSE_MIN.toNanos());
     assertThat(step.isDue(large())).isTrue();
     assertThat(step.isDue(state)).isFalse();
+  }
+
+  @Test
+  void suggestionsTakeTheLastListOfManyStationsAndANewOneOfFew() {
+    for (int stations : new int[] {3_000, 30}) {
+      world = World.crowded(stations, 1);
+      StationDirectory directory = directory(SummaryStore.NONE);
+      assertThat(directory.recent(large(), Selection.ALL)).hasSize(stations);
+
+      world.put(new RowKey(new StationKey("1", "NEW"), 0));
+      assertThat(directory.recent(large(), Selection.ALL)).hasSize(stations == 30 ? 31 : 3_000);
+      assertThat(directory.recent(large(), Selection.ALL.withNetworks(Set.of("2")))).isEmpty();
+    }
   }
 
   @Test

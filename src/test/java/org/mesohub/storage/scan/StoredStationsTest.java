@@ -170,6 +170,30 @@ class StoredStationsTest {
   }
 
   @Test
+  void aFewStationsOfCrowdedChunksAreSummarizedAlone() {
+    World world = World.crowded(5_000, 3);
+    var named = List.of(new StationSelector("1", "S7"), new StationSelector("", "S4500"));
+    var selection = Selection.ALL.withStations(named);
+    var range = new TimeRange(0, World.MINUTE);
+    for (int deletions = 0; deletions < 2; deletions++) {
+      var kept = new ConcurrentHashMap<Object, ChunkStations>();
+      var stored =
+          new StoredStations(
+              world, new QueryEngine(world)::open, kept, Runnable::run, SummaryStore.NONE, 10_000);
+      var actual = new HashMap<StationKey, List<Object>>();
+      stored
+          .of(world.state(), selection)
+          .forEach((key, one) ->
+              actual.put(
+                  key, List.of(one.firstMicros(), one.lastMicros(), one.rows(), one.variables())));
+
+      assertThat(actual).hasSize(2).isEqualTo(expected(world, selection));
+      assertThat(kept).isEmpty();
+      world.tombstones.add(new Tombstone(++world.commit, range, Set.of(), named.subList(0, 1)));
+    }
+  }
+
+  @Test
   void theListFollowsPutsDeletionsCompactionsExpiryAndRestarts() {
     var network = new Selection(TimeRange.ALL, List.of(), Set.of("10"), null, List.of());
     var station =

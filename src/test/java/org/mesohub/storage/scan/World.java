@@ -153,6 +153,21 @@ public final class World implements ChunkSource {
     add(List.of(new Version(key, cells, Origin.local("", ""))), false, 1, null);
   }
 
+  /** A feed whose every put has one row of each station, a minute after the last. */
+  public static World crowded(int stations, int puts) {
+    var world = new World(0, 0, 0, World.MINUTE);
+    for (int minute = 0; minute < puts; minute++) {
+      var versions = new TreeMap<RowKey, Version>();
+      for (int station = 0; station < stations; station++) {
+        var key = new RowKey(new StationKey("1", "S" + station), minute * MINUTE);
+        versions.put(key, new Version(key, world.cells(6), Origin.local("", "")));
+      }
+      world.commit++;
+      world.add(List.copyOf(versions.values()), true, 1, null);
+    }
+    return world;
+  }
+
   /** One more commit, whose rows are in the catalogue itself. */
   void putInline(List<Version> versions) {
     commit++;
