@@ -117,7 +117,8 @@ public interface ObjectApi {
 
   /**
    * A stream of whole blocks and their proof hashes for a peer, in the order that {@link
-   * org.mesohub.storage.segment.object.BlockProof} verifies. At most one {@link #next} may be in flight.
+   * org.mesohub.storage.segment.object.BlockProof} verifies. At most one {@link #next} may be in
+   * flight.
    */
   interface Blocks {
     Item object();

@@ -1,14 +1,12 @@
 package org.mesohub.federation;
 
-import org.mesohub.support.concurrent.Futures;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.mesohub.support.concurrent.Futures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +34,8 @@ final class PeerChores {
 
   /** Call it on the verticle's context, whose timers end with it. No task runs twice at once. */
   void start(List<Callable<?>> tasks) {
-    List<Runnable> chores = tasks.stream().map(task -> Futures.oneAtATime(() -> run(task))).toList();
+    List<Runnable> chores =
+        tasks.stream().map(task -> Futures.oneAtATime(() -> run(task))).toList();
     vertx.setPeriodic(
         1,
         TICK_MS,

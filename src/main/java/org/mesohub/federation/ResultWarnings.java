@@ -1,6 +1,5 @@
 package org.mesohub.federation;
 
-import org.mesohub.support.concurrent.Futures;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -12,10 +11,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +39,7 @@ import org.mesohub.observation.station.Ledger;
 import org.mesohub.observation.station.Renames;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.scan.Selection;
+import org.mesohub.support.concurrent.Futures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,7 +85,8 @@ final class ResultWarnings {
     findFrozen();
     Runnable check =
         Futures.oneAtATime(() ->
-            checkPositions(vertx, local).onFailure(e -> LOG.debug("a check of positions failed", e)));
+            checkPositions(vertx, local)
+                .onFailure(e -> LOG.debug("a check of positions failed", e)));
     vertx.setPeriodic(STATIONS_INTERVAL_MS, timer -> check.run());
   }
 

@@ -16,8 +16,8 @@ import org.mesohub.federation.peer.PeerStream;
 import org.mesohub.grpc.ObjectCodec;
 import org.mesohub.proto.v1.ObjectPart;
 import org.mesohub.proto.v1.RelayedObject;
-import org.mesohub.storage.segment.object.BlockProof;
 import org.mesohub.storage.segment.CorruptChunkException;
+import org.mesohub.storage.segment.object.BlockProof;
 import org.mesohub.storage.segment.object.ObjectContent;
 
 /**

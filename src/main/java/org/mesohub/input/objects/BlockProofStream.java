@@ -11,8 +11,8 @@ import org.mesohub.api.ObjectApi.Part;
 import org.mesohub.api.admission.Shares;
 import org.mesohub.query.local.Pins;
 import org.mesohub.storage.catalog.StoredObject;
-import org.mesohub.storage.segment.object.BlockProof;
 import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.segment.object.BlockProof;
 import org.mesohub.storage.segment.object.ObjectBlocks;
 import org.mesohub.storage.segment.object.TreeHash;
 

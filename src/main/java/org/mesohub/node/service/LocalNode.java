@@ -368,7 +368,8 @@ public final class LocalNode implements NodeApi {
 
   @Override
   public Future<List<StationInfo>> recentStations(Selection selection) {
-    return listed(state -> unnamed.filter(selection, parts.stations.recent(state, canonical(selection))));
+    return listed(
+        state -> unnamed.filter(selection, parts.stations.recent(state, canonical(selection))));
   }
 
   @Override

@@ -55,18 +55,24 @@ public final class Suggestions {
     String folded = fold(text);
     var meant = new ArrayList<>(CommonNames.variables(text));
     VariableDictionary.named(text).ifPresent(named -> meant.add(named.variable().id()));
-    return known.stream()
-        .map(name ->
-            new Candidate(
-                name,
-                rank(name, meant),
-                folded.length() >= 4 && fold(name).startsWith(folded),
-                editDistance(folded, name.toLowerCase(Locale.ROOT)),
-                hasSameLetters(folded, fold(name))))
-        .sorted(NEAREST_FIRST)
-        .limit(SUGGESTIONS)
-        .map(Candidate::name)
-        .toList();
+    var best = new ArrayList<Candidate>();
+    for (String name : known) {
+      int rank = rank(name, meant);
+      String lower = name.toLowerCase(Locale.ROOT);
+      boolean isAbbreviated = folded.length() >= 4 && lower.startsWith(folded);
+      // The lengths bound the edits, so most of many names need no comparison.
+      var bound =
+          new Candidate(
+              name, rank, isAbbreviated, Math.abs(lower.length() - folded.length()), true);
+      if (best.size() < SUGGESTIONS || NEAREST_FIRST.compare(bound, best.getLast()) < 0) {
+        int edits = editDistance(folded, lower);
+        best.add(
+            new Candidate(name, rank, isAbbreviated, edits, hasSameLetters(folded, fold(name))));
+        best.sort(NEAREST_FIRST);
+        best.subList(Math.min(SUGGESTIONS, best.size()), best.size()).clear();
+      }
+    }
+    return best.stream().map(Candidate::name).toList();
   }
 
   /**
@@ -130,7 +136,14 @@ public final class Suggestions {
    * The optimal string alignment distance: insertions, deletions, substitutions and transpositions
    * of neighbours. Keeps three rows of the matrix.
    */
-  static int editDistance(String a, String b) {
+  static int editDistance(String first, String second) {
+    int same = 0;
+    while (same < Math.min(first.length(), second.length())
+        && first.charAt(same) == second.charAt(same)) {
+      same++; // such as the network of two stations
+    }
+    String a = first.substring(same);
+    String b = second.substring(same);
     int[] older = new int[b.length() + 1];
     int[] previous = new int[b.length() + 1];
     int[] row = new int[b.length() + 1];

@@ -1,8 +1,5 @@
 package org.mesohub.query.local;
 
-import org.mesohub.storage.segment.RowKey;
-import org.mesohub.observation.StationKey;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -10,11 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.catalog.DayEntry;
 import org.mesohub.storage.catalog.StationPages;
@@ -26,6 +25,7 @@ import org.mesohub.storage.segment.Chunk;
 import org.mesohub.storage.segment.ChunkId;
 import org.mesohub.storage.segment.CorruptChunkException;
 import org.mesohub.storage.segment.Manifest;
+import org.mesohub.storage.segment.RowKey;
 import org.pcollections.TreePMap;
 
 class StationPreparationTest {

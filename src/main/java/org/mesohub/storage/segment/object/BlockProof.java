@@ -1,10 +1,10 @@
 package org.mesohub.storage.segment.object;
 
-import org.mesohub.storage.segment.CorruptChunkException;
-import org.mesohub.storage.segment.ChunkId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.segment.CorruptChunkException;
 
 /**
  * Checks blocks of an object as they come from elsewhere, any part of it, against its tree hash

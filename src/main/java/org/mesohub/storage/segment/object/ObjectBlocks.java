@@ -1,10 +1,10 @@
 package org.mesohub.storage.segment.object;
 
-import org.mesohub.storage.segment.ChunkId;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.mesohub.storage.segment.ChunkId;
 
 /** Finds the blocks of stored content by its pages. */
 public final class ObjectBlocks {

@@ -1,6 +1,7 @@
 package org.mesohub.storage.segment.object;
 
 import org.mesohub.storage.segment.ChunkId;
+
 /**
  * Where the bytes of an object are: in blocks of 1 MiB, each a chunk, the last of them shorter. One
  * block is named by itself; more are named by pages, and these by pages again.

@@ -1,13 +1,13 @@
 package org.mesohub.storage.segment.object;
 
-import org.mesohub.storage.segment.CorruptChunkException;
-import org.mesohub.storage.segment.ChunkId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.segment.CorruptChunkException;
 
 /**
  * The manifest of an object in the making: takes the ids of its blocks in order and makes pages of

@@ -1,9 +1,9 @@
 package org.mesohub.storage.segment.object;
 
-import org.mesohub.storage.segment.ChunkId;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
+import org.mesohub.storage.segment.ChunkId;
 import org.mesohub.support.hash.Sha256;
 
 /**

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.mesohub.storage.segment.CorruptChunkException;
-import org.mesohub.storage.segment.ChunkId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.segment.CorruptChunkException;
 
 class BlockProofTest {
   private static final int GROUP = BlockProof.GROUP_BLOCKS;

@@ -2,7 +2,6 @@ package org.mesohub.storage.segment.object;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.mesohub.storage.segment.ChunkId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.mesohub.storage.segment.ChunkId;
 
 class ObjectPagesTest {
   private static final long MIB = 1 << 20;
