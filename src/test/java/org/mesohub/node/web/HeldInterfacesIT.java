@@ -438,6 +438,20 @@ class HeldInterfacesIT {
   }
 
   @Test
+  void a_correction_for_the_network_moves_an_entity_also_after_its_meaning_was_set()
+      throws IOException {
+    String meaning = "outdoor_temperature=air_temperature[Cel]";
+    for (String network : List.of("once", "twice")) {
+      put(network, deadSensor());
+      if (network.equals("twice")) {
+        client.mesohub("sensors", "set", "--network", network, meaning);
+      }
+      client.mesohub("sensors", "set", "--network", network, meaning, "--apply");
+      assertThat(client.table(network, AT_TEN)).containsExactly("2024-07-01T10:00:00Z,31.0");
+    }
+  }
+
+  @Test
   void an_alert_tests_the_values_that_hold() throws IOException {
     answer("cold");
     long now = (Instant.now().getEpochSecond() - MIDNIGHT) / 60;

@@ -143,7 +143,7 @@ final class ChangePlan {
     Column former =
         Stream.concat(
                 usual.stream().filter(isStored),
-                list.stored().keySet().stream()
+                sentColumns()
                     .filter(one ->
                         usual.stream()
                             .anyMatch(other ->
@@ -165,6 +165,20 @@ final class ChangePlan {
                 Basis.DEFINED)
             .withFormer(former);
     return new SensorList.Row(null, list.station(), sensor, TimeRange.ALL);
+  }
+
+  /**
+   * The stored columns whose unit a message may have stated beside the field's name. For a network,
+   * only those of senders of changes are known.
+   */
+  private Stream<Column> sentColumns() {
+    return list.station().isEmpty()
+        ? list.store().held(list.network()::equals).values().stream()
+            .flatMap(Set::stream)
+            .distinct()
+            .sorted()
+            .filter(isStored)
+        : list.stored().keySet().stream();
   }
 
   private void add(SensorList.Row row, String meaning) {
