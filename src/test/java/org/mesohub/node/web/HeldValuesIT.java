@@ -131,6 +131,25 @@ class HeldValuesIT {
   }
 
   @Test
+  void a_download_is_refused_although_its_held_value_was_sent_days_before() {
+    var cli = new Client(node.port(), "");
+    for (int i = 0; i < 2; i++) {
+      cli.ok(
+          "sensors set --network old %s=%s"
+              .formatted(ENTITIES.get(i).replaceFirst(".*=", ""), COLUMNS.get(i)));
+    }
+    long nanos = START.toEpochMilli() * 1_000_000;
+    cli.ok(
+        "put - --network old",
+        "%s,station=YARD value=60 %d\n%s,station=YARD value=9 %d\n"
+            .formatted(ENTITIES.get(1), nanos, ENTITIES.get(0), nanos + 5 * 86_400_000_000_000L));
+
+    String download = cli.ok("get -n old --from 2024-05-05 -f csv");
+    assertThat(download).contains(",9,60");
+    assertThat(cli.refused("put -", download)).contains("held values");
+  }
+
+  @Test
   void raw_rows_keep_their_stored_times() {
     assertThat(result("get --raw --from 2024-05-01 --to 2024-05-01T00:01Z", "home"))
         .hasSize(5)

@@ -110,16 +110,16 @@ final class HeldValueSearch {
       return DownloadSigns.OTHER;
     }
     Map.Entry<Long, Cell> last = sent.lowerEntry(time + HeldValues.REPORT_MICROS);
-    if (last == null) {
-      return DownloadSigns.NONE; // it may hold from before the rows that were read
-    }
-    Cell shown = last.getValue();
-    double value =
-        Units.convert(
-            shown.cells.doubleAt(shown.row), shown.cells.column().unit(), cells.column().unit());
-    return DownloadSigns.shows(cells, row, value)
+    // Without a recent value, one may hold from before the rows that were read.
+    return last == null || shows(cells, row, last.getValue())
         ? DownloadSigns.ofHeld(DownloadSigns.example(rows, cells, row))
         : DownloadSigns.OTHER;
+  }
+
+  private static boolean shows(ColumnVector cells, int row, Cell stored) {
+    double value = stored.cells.doubleAt(stored.row);
+    return DownloadSigns.shows(
+        cells, row, Units.convert(value, stored.cells.column().unit(), cells.column().unit()));
   }
 
   /** By incoming column and time, the stored values of the rows' station from a day before them. */
