@@ -1,9 +1,9 @@
 package org.mesohub.query.monitor;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.weather.overview.Status;
 
@@ -18,27 +18,7 @@ record Board(List<Status> stations, long timeMicros, List<String> damaged) {
   static final Board EMPTY = new Board(List.of(), 0, List.of());
 
   Set<String> networks() {
-    var networks = new HashSet<String>();
-    for (int from = 0; from < stations.size(); ) {
-      String network = stations.get(from).key().network();
-      networks.add(network);
-      from = end(network, from);
-    }
-    return networks;
-  }
-
-  /** The position after the stations of a network, by a binary search from one of them. */
-  private int end(String network, int from) {
-    int low = from + 1;
-    for (int high = stations.size(); low < high; ) {
-      int middle = (low + high) >>> 1;
-      if (stations.get(middle).key().network().equals(network)) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    return stations.stream().map(one -> one.key().network()).collect(Collectors.toSet());
   }
 
   /** The damaged networks that a caller has selected and may see. */
