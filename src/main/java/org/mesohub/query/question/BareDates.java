@@ -118,9 +118,10 @@ final class BareDates {
         hasDailyValues
             ? isUtcMidnights || isLocalMidnights
             : sampleTimes != null && sampleTimes.size() > 1 && !inUtc.equals(days);
-    return isTable
-        ? edit.with(rule.inDaysOf("")).repeated(hasDailyValues && isLocalMidnights ? days : inUtc)
-        : edit;
+    if (!isTable) {
+      return edit;
+    }
+    return edit.with(rule.inDaysOf("")).repeated(hasDailyValues && isLocalMidnights ? days : inUtc);
   }
 
   /** The start in UTC of the date that a bound begins. */

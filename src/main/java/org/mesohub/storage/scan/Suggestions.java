@@ -137,10 +137,11 @@ public final class Suggestions {
    * of neighbours. Keeps three rows of the matrix.
    */
   static int editDistance(String first, String second) {
+    // A common prefix, such as the network in two station names, needs no edits.
     int same = 0;
     while (same < Math.min(first.length(), second.length())
         && first.charAt(same) == second.charAt(same)) {
-      same++; // such as the network of two stations
+      same++;
     }
     String a = first.substring(same);
     String b = second.substring(same);

@@ -97,18 +97,22 @@ public record DownloadSigns(
    * they are a minority or are adjusted values of a feed.
    */
   @Nullable ApiException refusal(String format) {
-    return equal == 0 || equal < others || !(isHeld || mayBeDownload(format))
-        ? null
-        : ApiException.invalid(
-            isHeld
-                ? PutCode.VALUES_LOOK_HELD.of(equal, example)
-                : PutCode.VALUES_LOOK_ADJUSTED.of(finding()));
+    if (equal == 0 || equal < others) {
+      return null;
+    }
+    if (isHeld) {
+      return ApiException.invalid(PutCode.VALUES_LOOK_HELD.of(equal, example));
+    }
+    return mayBeDownload(format)
+        ? ApiException.invalid(PutCode.VALUES_LOOK_ADJUSTED.of(finding()))
+        : null;
   }
 
   List<Notice> warnings(String format) {
-    return equal == 0 || isHeld
-        ? (caution == null || !mayBeDownload(format) ? List.of() : List.of(caution))
-        : List.of(PutCode.VALUES_MAY_BE_ADJUSTED.of(finding()));
+    if (equal > 0 && !isHeld) {
+      return List.of(PutCode.VALUES_MAY_BE_ADJUSTED.of(finding()));
+    }
+    return caution != null && mayBeDownload(format) ? List.of(caution) : List.of();
   }
 
   private String finding() {
